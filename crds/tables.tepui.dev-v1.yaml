@@ -3511,6 +3511,40 @@ spec:
                 description: "The state of the table: `CREATING`, `UPDATING`, `DELETING`\
                   \ or `ACTIVE`."
                 type: "string"
+              tenant:
+                description: "The quotas and the usage of the namespace, if it is\
+                  \ a tenant of a shared pool."
+                properties:
+                  readCapacityUnitsQuota:
+                    description: "The read capacity units that it may consume per\
+                      \ second. Absent without a quota."
+                    format: "int64"
+                    type: "integer"
+                  storageBytes:
+                    description: "The bytes of its tables, indexes, streams and sinks,\
+                      \ rounded down to two digits."
+                    format: "int64"
+                    type: "integer"
+                  storageBytesQuota:
+                    description: "The most bytes that it may store. Absent without\
+                      \ a quota."
+                    format: "int64"
+                    type: "integer"
+                  tables:
+                    description: "The number of the namespace's tables."
+                    format: "int64"
+                    type: "integer"
+                  tablesQuota:
+                    description: "The most tables that it may have. Absent without\
+                      \ a quota."
+                    format: "int64"
+                    type: "integer"
+                  writeCapacityUnitsQuota:
+                    description: "The write capacity units that it may consume per\
+                      \ second. Absent without a quota."
+                    format: "int64"
+                    type: "integer"
+                type: "object"
               timeToLive:
                 description: "The state of time to live (TTL)."
                 properties:

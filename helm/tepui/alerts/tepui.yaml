@@ -612,6 +612,22 @@ groups:
             More than 1% of requests fail with a server error. Check for replication groups without a leader, and search
             the members' logs for WARN and ERROR.
           runbook_url: "docs/monitoring.md#tepuirequestsfail"
+      - alert: TepuiTenantNearStorageQuota
+        expr: |
+          max by (namespace, tepui_dev_pool, tenant) (
+            tepui_tenant_usage{resource="storage_bytes"} / tepui_tenant_quota{resource="storage_bytes"}
+          ) > 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Tenant {{ $labels.tenant }} of pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} is near its
+            storage quota
+          description: >-
+            It uses {{ $value | humanizePercentage }} of the quota. At the quota, its writes fail and its restores
+            wait.
+          runbook_url: "docs/monitoring.md#tepuitenantnearstoragequota"
       - alert: TepuiTableThrottled
         expr: |
           sum by (namespace, tepui_dev_pool, table, index, reason) (

@@ -2993,6 +2993,12 @@ spec:
                       description: "The number of tables in the account."
                       format: "int64"
                       type: "integer"
+                    unusableSecrets:
+                      additionalProperties:
+                        type: "string"
+                      description: "Why Secrets of the namespace are unusable, by\
+                        \ their names."
+                      type: "object"
                   type: "object"
                 type: "array"
               version:

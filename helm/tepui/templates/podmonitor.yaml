@@ -24,4 +24,8 @@ spec:
     - port: admin
       path: /metrics
       interval: {{ .Values.podMonitor.interval }}
+      # The members of a shared pool reveal their tenants only to a scrape with the key from their pod.
+      relabelings:
+        - sourceLabels: [__meta_kubernetes_pod_annotation_tepui_dev_metrics_key]
+          targetLabel: __param_key
 {{- end }}

@@ -27,6 +27,26 @@ tests:
               description: Writes and strongly consistent reads of the group's items fail. Check that a majority of the members is running and that they can reach each other.
               runbook_url: docs/monitoring.md#tepuigroupwithoutleader
 
+  - name: a tenant is reported before it reaches its storage quota
+    interval: 1m
+    input_series:
+      - series: tepui_tenant_usage{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", tenant="shop", resource="storage_bytes"}
+        values: 800x5 950x10
+      - series: tepui_tenant_quota{namespace="platform", tepui_dev_pool="shared", pod="shared-a-0", tenant="shop", resource="storage_bytes"}
+        values: 1000x16
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: TepuiTenantNearStorageQuota
+        exp_alerts: []
+      - eval_time: 13m
+        alertname: TepuiTenantNearStorageQuota
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: platform, tepui_dev_pool: shared, tenant: shop}
+            exp_annotations:
+              summary: Tenant shop of pool platform/shared is near its storage quota
+              description: It uses 95% of the quota. At the quota, its writes fail and its restores wait.
+              runbook_url: docs/monitoring.md#tepuitenantnearstoragequota
+
   - name: a poison entry is reported once per group, unless a rebuild resolves it at once
     interval: 30s
     input_series:

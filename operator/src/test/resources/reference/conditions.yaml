@@ -307,6 +307,10 @@ reasons:
     Table: CredentialsInvalid=True
     action: Correct the Secret as the message describes.
     see: security.md#access-keys
+  StorageQuotaReached:
+    Table: QuotaExceeded=True
+    action: Delete items or tables, or ask the pool's owner to raise the quota.
+    see: shared-pools.md#quotas
   Degraded:
     StoragePool: Ready=True, HighlyAvailable=False
     action: Check the members in the message, unless a rolling restart or a node drain is in progress.

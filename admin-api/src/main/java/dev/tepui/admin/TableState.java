@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param restoreInPlace never null
  * @param policies problems with the resource policies; null if there is nothing to report
  * @param migration the live migration; null if there is none
+ * @param tenant the quotas and the usage of its account; null for the tables of the pool's own namespace
  * @param replicas the existing and planned replicas in other regions; never null
  */
 public record TableState(
@@ -60,7 +61,11 @@ public record TableState(
 
         Policies policies,
         MigrationState migration,
+        Tenant tenant,
         @JsonProperty("Replicas") @JsonInclude(NON_EMPTY) List<Replica> replicas) {
+
+    /** A tenant's quotas, the number of its tables, and the bytes that count towards its storage quota. */
+    public record Tenant(TenantEntry.Limits limits, int tables, long bytes) {}
 
     /**
      * A replica of the table in another region.

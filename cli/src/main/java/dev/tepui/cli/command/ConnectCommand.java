@@ -6,9 +6,9 @@ import dev.tepui.cli.failure.FailureText;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.kubernetes.Credentials;
 import dev.tepui.cli.kubernetes.PoolApi;
+import dev.tepui.cli.kubernetes.PoolRoute;
 import dev.tepui.cli.kubernetes.Tunnel;
 import dev.tepui.cli.view.ClientEnvironment;
-import dev.tepui.crd.v1alpha1.StoragePool;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +36,9 @@ final class ConnectCommand extends ClusterCommand {
     @Option(names = "--port", paramLabel = "PORT", description = "The local port. Defaults to any free port.")
     private int port;
 
+    @Option(names = "--read-only", description = "Starts a session of one hour that cannot change anything.")
+    private boolean readOnly;
+
     @Mixin
     private CredentialOptions credentials;
 
@@ -53,10 +56,12 @@ final class ConnectCommand extends ClusterCommand {
 
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException, InterruptedException {
-        StoragePool pool = cluster.pool(words.size() > command().size() ? words.getFirst() : null);
-        try (Tunnel tunnel = Tunnel.open(cluster, pool, port, warning -> terminal.note("warning: " + warning))) {
-            PoolApi api = new PoolApi(tunnel.endpoint(), pool.getSpec().getRegion());
-            Credentials key = credentials.obtain(cluster, pool, api);
+        String name = words.size() > command().size() ? words.getFirst() : null;
+        try (PoolRoute pool = PoolRoute.open(cluster, name, terminal::note);
+                Tunnel tunnel = Tunnel.open(cluster, pool, port, warning -> terminal.note("warning: " + warning))) {
+            PoolApi api = new PoolApi(tunnel.endpoint(), pool.region());
+            Credentials own = credentials.obtain(cluster, pool, api);
+            Credentials key = readOnly ? own.readOnly(api) : own;
             ClientEnvironment environment = ClientEnvironment.of(
                     api.endpoint(), api.region(), key.accessKeyId(), key.secretAccessKey(), key.sessionToken());
             if (!command().isEmpty()) {

@@ -3,8 +3,7 @@ package dev.tepui.cli.command;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.kubernetes.Credentials;
 import dev.tepui.cli.kubernetes.PoolApi;
-import dev.tepui.cli.manifest.Names;
-import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.cli.kubernetes.PoolRoute;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
@@ -28,9 +27,9 @@ final class CredentialOptions {
         return secret == null || serviceAccount == null;
     }
 
-    Credentials obtain(Cluster cluster, StoragePool pool, PoolApi api) throws IOException, InterruptedException {
+    Credentials obtain(Cluster cluster, PoolRoute pool, PoolApi api) throws IOException, InterruptedException {
         return serviceAccount != null
                 ? Credentials.ofServiceAccount(cluster, serviceAccount, api)
-                : Credentials.ofSecret(cluster, secret != null ? secret : Names.of(pool) + "-credentials");
+                : Credentials.ofSecret(cluster, secret != null ? secret : pool.name() + "-credentials");
     }
 }

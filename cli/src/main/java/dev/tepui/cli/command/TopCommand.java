@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.kubernetes.PoolApi;
+import dev.tepui.cli.kubernetes.PoolRoute;
 import dev.tepui.cli.kubernetes.Tunnel;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.HotKeysScreen;
-import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ final class TopCommand extends ClusterCommand {
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException, InterruptedException {
         Table table = cluster.table(name);
-        StoragePool pool = cluster.pool(Names.poolOf(table));
+
         ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
                 .put("TableName", table.getSpec().getTableName());
@@ -55,8 +55,9 @@ final class TopCommand extends ClusterCommand {
         if (limit != null) {
             request.put("Limit", limit);
         }
-        try (Tunnel tunnel = Tunnel.open(cluster, pool, 0, warning -> terminal.note("warning: " + warning))) {
-            PoolApi api = new PoolApi(tunnel.endpoint(), pool.getSpec().getRegion());
+        try (PoolRoute pool = PoolRoute.open(cluster, Names.poolOf(table), terminal::note);
+                Tunnel tunnel = Tunnel.open(cluster, pool, 0, warning -> terminal.note("warning: " + warning))) {
+            PoolApi api = new PoolApi(tunnel.endpoint(), pool.region());
             JsonNode keys = api.call("Tepui.DescribeHotKeys", request, credentials.obtain(cluster, pool, api));
             terminal.result(keys, HotKeysScreen.of(keys));
         }

@@ -58,7 +58,15 @@ public record Credentials(String accessKeyId, String secretAccessKey, String ses
                         .build())
                 .getStatus()
                 .getToken();
-        JsonNode session = api.startSession(token);
+        return ofSession(api.startSession(token));
+    }
+
+    /** Starts a session with those permissions of these credentials that change nothing. */
+    public Credentials readOnly(PoolApi api) throws IOException, InterruptedException {
+        return ofSession(api.startReadOnlySession(this));
+    }
+
+    private static Credentials ofSession(JsonNode session) {
         return new Credentials(
                 session.required("AccessKeyId").asText(),
                 session.required("SecretAccessKey").asText(),

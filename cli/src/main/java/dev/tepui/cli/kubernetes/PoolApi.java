@@ -9,7 +9,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -24,11 +27,20 @@ import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
  */
 public record PoolApi(URI endpoint, String region) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String UNSUPPORTED =
+            "The pool runs a release that does not support this command. Upgrade the pool.";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Exchanges a ServiceAccount token for temporary credentials. */
     JsonNode startSession(String token) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(endpoint.resolve("/credentials")).header("Authorization", token));
+    }
+
+    /** Exchanges credentials for temporary ones that cannot write. */
+    JsonNode startReadOnlySession(Credentials credentials) throws IOException, InterruptedException {
+        byte[] form = "Action=GetReadOnlySession&Version=2011-06-15".getBytes(StandardCharsets.UTF_8);
+        return send(
+                signed("sts", Map.of("Content-Type", List.of("application/x-www-form-urlencoded")), form, credentials));
     }
 
     /**
@@ -39,18 +51,23 @@ public record PoolApi(URI endpoint, String region) {
      */
     public JsonNode call(String target, JsonNode request, Credentials credentials)
             throws IOException, InterruptedException {
-        byte[] body = JSON.writeValueAsBytes(request);
+        Map<String, List<String>> headers =
+                Map.of("Content-Type", List.of("application/x-amz-json-1.0"), "X-Amz-Target", List.of(target));
+        return send(signed("dynamodb", headers, JSON.writeValueAsBytes(request), credentials));
+    }
+
+    private HttpRequest.Builder signed(
+            String service, Map<String, List<String>> headers, byte[] body, Credentials credentials) {
         SdkHttpRequest unsigned = SdkHttpRequest.builder()
                 .method(SdkHttpMethod.POST)
                 .uri(endpoint.resolve("/"))
-                .putHeader("Content-Type", "application/x-amz-json-1.0")
-                .putHeader("X-Amz-Target", target)
+                .headers(headers)
                 .build();
         SdkHttpRequest signed = AwsV4HttpSigner.create()
                 .sign(signing -> signing.identity(identity(credentials))
                         .request(unsigned)
                         .payload(ContentStreamProvider.fromByteArray(body))
-                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "dynamodb")
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                         .putProperty(AwsV4HttpSigner.REGION_NAME, region))
                 .request();
         HttpRequest.Builder post =
@@ -61,7 +78,7 @@ public record PoolApi(URI endpoint, String region) {
                 post.header(name, values.getFirst());
             }
         });
-        return send(post);
+        return post;
     }
 
     private static AwsCredentialsIdentity identity(Credentials credentials) {
@@ -78,6 +95,10 @@ public record PoolApi(URI endpoint, String region) {
                 .build()) {
             HttpResponse<byte[]> response =
                     client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
+            // An earlier release rejects an unknown action of its token service in XML.
+            if (new String(response.body(), StandardCharsets.UTF_8).matches("(?s)<ErrorResponse.*InvalidAction.*")) {
+                throw new CommandException(UNSUPPORTED);
+            }
             JsonNode body = JSON.readTree(response.body());
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new CommandException(describeError(body, response.statusCode()));
@@ -87,10 +108,10 @@ public record PoolApi(URI endpoint, String region) {
     }
 
     private static String describeError(JsonNode body, int status) {
-        String type = body.path("__type").asText(body.path("Code").asText("Status " + status));
+        String type = body.path("__type").asText(body.path("code").asText("Status " + status));
         type = type.substring(type.indexOf('#') + 1);
         if (type.equals("UnknownOperationException")) {
-            return "The pool runs a release that does not support this command. Upgrade the pool.";
+            return UNSUPPORTED;
         }
         return type + ": " + body.path("message").asText(body.path("Message").asText("the request failed"));
     }

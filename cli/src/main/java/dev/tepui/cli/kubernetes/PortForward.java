@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionException;
@@ -34,6 +35,7 @@ public final class PortForward implements WebSocket.Listener {
     static final String HOST = "127.0.0.1";
 
     private static final int ADMIN_PORT = 8020;
+    private static final String METRICS_KEY = "tepui.dev/metrics-key";
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MESSAGE_MAX_BYTES = 32 * 1024;
     private static final long SEND_POLL_NANOS = 200_000;
@@ -82,12 +84,15 @@ public final class PortForward implements WebSocket.Listener {
         }
     }
 
-    /** Reads the metrics of a member in the Prometheus text format. They need no token. */
+    /** Reads the metrics of a member in the Prometheus text format. The pod's key adds those of tenants. */
     public static String metrics(Cluster cluster, Pod member) {
         try (Socket socket = connect(cluster, member, ADMIN_PORT)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
+            String key = URLEncoder.encode(
+                    member.getMetadata().getAnnotations().getOrDefault(METRICS_KEY, ""), StandardCharsets.UTF_8);
             socket.getOutputStream()
-                    .write("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                    .write(("GET /metrics?key=" + key + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
             return readBody(new BufferedInputStream(socket.getInputStream()));
         } catch (IOException e) {
             throw new CommandException(

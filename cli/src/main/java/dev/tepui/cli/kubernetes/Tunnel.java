@@ -3,11 +3,9 @@ package dev.tepui.cli.kubernetes;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.FailureText;
 import dev.tepui.cli.manifest.Names;
-import dev.tepui.crd.v1alpha1.PoolTls;
-import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.cli.serve.Sockets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -16,8 +14,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
@@ -30,11 +31,12 @@ import javax.net.ssl.SSLContext;
  */
 public final class Tunnel implements AutoCloseable {
     private static final int API_PORT = 8000;
-    private static final int API_TLS_PORT = 8443;
+    static final int API_TLS_PORT = 8443;
     private static final int PROBE_TIMEOUT_MILLIS = 15_000;
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(250);
 
     private final Cluster cluster;
-    private final StoragePool pool;
+    private final PoolRoute route;
     private final ServerSocket listener;
     private final Consumer<String> warnings;
 
@@ -43,9 +45,9 @@ public final class Tunnel implements AutoCloseable {
 
     private final Thread acceptor = Thread.ofPlatform().daemon().unstarted(this::accept);
 
-    private Tunnel(Cluster cluster, StoragePool pool, ServerSocket listener, Consumer<String> warnings) {
+    private Tunnel(Cluster cluster, PoolRoute route, ServerSocket listener, Consumer<String> warnings) {
         this.cluster = cluster;
-        this.pool = pool;
+        this.route = route;
         this.listener = listener;
         this.warnings = warnings;
     }
@@ -56,12 +58,12 @@ public final class Tunnel implements AutoCloseable {
      * @param port 0 for any free port
      * @param warnings receives the reason for each connection that cannot be forwarded
      */
-    public static Tunnel open(Cluster cluster, StoragePool pool, int port, Consumer<String> warnings)
+    public static Tunnel open(Cluster cluster, PoolRoute route, int port, Consumer<String> warnings)
             throws IOException {
         Tunnel tunnel;
         try {
             ServerSocket listener = new ServerSocket(port, 0, InetAddress.getByName(PortForward.HOST));
-            tunnel = new Tunnel(cluster, pool, listener, warnings);
+            tunnel = new Tunnel(cluster, route, listener, warnings);
         } catch (BindException e) {
             throw new CommandException(
                     "Cannot listen on port " + port + ": " + e.getMessage() + ". Select another with --port.");
@@ -87,17 +89,23 @@ public final class Tunnel implements AutoCloseable {
 
     /** The pod of a failed node stays Ready for a while, so one failure does not decide. */
     private void probeMembers() {
-        CommandException failure = null;
-        for (Pod member : readyMembers()) {
-            try {
-                exchange(member, Tunnel::probe);
-                return;
-            } catch (CommandException e) {
-                failure = e;
-                turn.incrementAndGet();
+        Instant deadline = Instant.now().plus(route.startUp());
+        while (true) {
+            CommandException failure = null;
+            for (Pod member : route.readyPods()) {
+                try {
+                    exchange(member, Tunnel::probe);
+                    return;
+                } catch (CommandException e) {
+                    failure = e;
+                    turn.incrementAndGet();
+                }
             }
+            if (!Instant.now().isBefore(deadline)) {
+                throw failure;
+            }
+            LockSupport.parkNanos(PROBE_PAUSE.toNanos());
         }
-        throw failure;
     }
 
     private static void probe(Socket member) throws IOException {
@@ -122,10 +130,10 @@ public final class Tunnel implements AutoCloseable {
     private void serve(Socket client) {
         try (client) {
             client.setTcpNoDelay(true);
-            List<Pod> members = readyMembers();
+            List<Pod> members = route.readyPods();
             exchange(members.get(Math.floorMod(turn.getAndIncrement(), members.size())), member -> {
-                Thread.ofPlatform().daemon().start(() -> relay(client, member));
-                relay(member, client);
+                Thread.ofPlatform().daemon().start(() -> Sockets.relay(client, member));
+                Sockets.relay(member, client);
             });
         } catch (IOException | RuntimeException e) {
             warn(e);
@@ -138,44 +146,17 @@ public final class Tunnel implements AutoCloseable {
         }
     }
 
-    /** Copies until either side ends the connection, and then closes both. */
-    private static void relay(Socket from, Socket to) {
-        try (from;
-                to) {
-            from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException closed) {
-            // The other direction has closed the sockets, or a peer has reset one. The client sees that itself.
-        }
-    }
-
     private interface Exchange {
         void run(Socket member) throws IOException;
     }
 
     private void exchange(Pod member, Exchange exchange) {
-        boolean tls = PoolTls.isRequired(pool) && hasPort(member, API_TLS_PORT);
+        boolean tls = route.usesTls(member);
         try (Socket plain = PortForward.connect(cluster, member, tls ? API_TLS_PORT : API_PORT)) {
             exchange.run(tls ? secure(plain) : plain);
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandException("Cannot connect to " + Names.of(member) + ": " + FailureText.of(e) + ".");
         }
-    }
-
-    private List<Pod> readyMembers() {
-        List<Pod> ready = cluster.members(pool).stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && Readiness.isPodReady(pod))
-                .toList();
-        if (ready.isEmpty()) {
-            throw new CommandException(
-                    "No member of the pool is ready. See why with: kubectl tepui status " + Names.of(pool));
-        }
-        return ready;
-    }
-
-    private static boolean hasPort(Pod pod, int port) {
-        return pod.getSpec().getContainers().stream()
-                .flatMap(container -> container.getPorts().stream())
-                .anyMatch(declared -> declared.getContainerPort() == port);
     }
 
     private Socket secure(Socket plain) throws IOException, GeneralSecurityException {
@@ -185,7 +166,7 @@ public final class Tunnel implements AutoCloseable {
     }
 
     private String caBundle() {
-        String name = Names.of(pool) + "-ca";
+        String name = route.name() + "-ca";
         ConfigMap bundle = cluster.client().configMaps().withName(name).get();
         if (bundle == null || !bundle.getData().containsKey("ca.crt")) {
             throw new CommandException("The pool accepts only TLS, but the ConfigMap " + name

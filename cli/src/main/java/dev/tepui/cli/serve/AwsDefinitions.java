@@ -52,6 +52,19 @@ final class AwsDefinitions {
             "WriteProvisionedThroughputSettings",
             "WriteOnDemandThroughputSettings");
 
+    /** The other properties of the resource types. Source: the references of CloudFormation and SAM. */
+    private static final Set<String> OTHER_PROPERTIES = Set.of(
+            "GlobalTableSourceArn",
+            "GlobalTableWitnesses",
+            "ImportSourceSpecification",
+            "KinesisStreamSpecification",
+            "MultiRegionConsistency",
+            "PrimaryKey",
+            "ReadOnDemandThroughputSettings",
+            "ReadProvisionedThroughputSettings",
+            "Replicas",
+            "SSESpecification");
+
     private static final String ON_DEMAND = "PAY_PER_REQUEST";
 
     private AwsDefinitions() {}
@@ -85,6 +98,13 @@ final class AwsDefinitions {
                 ? given.deepCopy()
                 : JsonNodeFactory.instance.objectNode();
         requireResolved(source, "Properties", properties);
+        properties
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name ->
+                        Stream.of(NEEDED, OPTIONAL, UNUSED, OTHER_PROPERTIES).noneMatch(known -> known.contains(name)))
+                .forEach(name -> notices.accept(source + ": " + name
+                        + ": ignored, because a table has no such property. CloudFormation would" + " reject it."));
         requireResolved(source, "TableName", properties.path("TableName"));
         if (functionIn(properties.path("TableName")).isPresent()) {
             notices.accept(source + ": TableName is computed, so the table is named " + logicalId + ".");
@@ -175,7 +195,7 @@ final class AwsDefinitions {
         value.forEach(element -> removeUnused(element, isOnDemand));
     }
 
-    /** CloudFormation accepts numbers and booleans in quotes, and tag values without them. */
+    /** CloudFormation accepts numbers and booleans in quotes, the booleans of YAML 1.1, and tag values without them. */
     private static void parseQuotedValues(JsonNode value) {
         if (value instanceof ObjectNode members) {
             for (Map.Entry<String, JsonNode> member : List.copyOf(members.properties())) {
@@ -183,8 +203,8 @@ final class AwsDefinitions {
                 String text = member.getValue().asText();
                 if (name.matches(".*(Units|Days)") && text.matches("\\d{1,18}")) {
                     members.put(name, Long.parseLong(text));
-                } else if (name.endsWith("Enabled") && text.matches("true|false")) {
-                    members.put(name, Boolean.parseBoolean(text));
+                } else if (name.endsWith("Enabled") && text.matches("(?i)true|yes|on|false|no|off")) {
+                    members.put(name, text.matches("(?i)true|yes|on"));
                 } else if (name.equals("Value")) {
                     members.put(name, text);
                 }

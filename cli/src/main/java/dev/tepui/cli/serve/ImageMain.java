@@ -5,7 +5,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The entry point of the storage node image, which lacks the libraries of the other commands. */
-@Command(name = "tepui", subcommands = ServeCommand.class, description = "Without arguments, runs a pool member.")
+@Command(
+        name = "tepui",
+        subcommands = {ServeCommand.class, RelayCommand.class},
+        description = "Without arguments, runs a pool member.")
 public final class ImageMain {
     private ImageMain() {}
 

@@ -3,13 +3,15 @@ package dev.tepui.cli.serve;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Resolves the variables of a {@code serverless.yml} from the file alone, as for a deployment without options and
- * environment variables. Single use.
+ * Resolves the variables of a {@code serverless.yml} from it and the files that it includes, as for a deployment
+ * without options and environment variables. Single use.
  */
 final class ServerlessVariables {
     /** The function that stands for a value whose variable cannot be resolved. Its argument is the variable. */
@@ -20,6 +22,8 @@ final class ServerlessVariables {
 
     private static final Pattern ALTERNATIVE = Pattern.compile("'([^']*)'|\"([^\"]*)\"|[^,\\s]+");
 
+    private static final Pattern FILE = Pattern.compile("file\\(['\"]?([^)'\"]+)['\"]?\\)(?::(.+))?");
+
     /** Variables can refer to each other in a cycle, or grow exponentially. */
     private static final int DEPTH_MAX = 20;
 
@@ -28,10 +32,13 @@ final class ServerlessVariables {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final Function<String, JsonNode> sections;
+    private final Function<String, JsonNode> reader;
+    private final Map<String, JsonNode> files = new HashMap<>();
     private int variables;
 
-    /** {@code sections} returns a top-level member of the file. */
-    ServerlessVariables(Function<String, JsonNode> sections) {
+    /** {@code sections} returns a top-level member of the file, and {@code reader} the content of another file. */
+    ServerlessVariables(Function<String, JsonNode> sections, Function<String, JsonNode> reader) {
+        this.reader = reader;
         this.sections = sections;
     }
 
@@ -87,6 +94,11 @@ final class ServerlessVariables {
     }
 
     private JsonNode valueOf(String address, int depth) {
+        Matcher file = FILE.matcher(address);
+        if (file.matches()) {
+            JsonNode content = files.computeIfAbsent(file.group(1), reader);
+            return file.group(2) == null ? resolve(content, depth) : at(content::path, file.group(2), depth);
+        }
         String name = address.substring(address.indexOf(':') + 1);
         if (address.equals("sls:stage") || address.equals("self:provider.stage")) {
             return orDefault(at("provider.stage", depth), "dev");
@@ -112,8 +124,12 @@ final class ServerlessVariables {
     }
 
     private JsonNode at(String path, int depth) {
+        return at(sections, path, depth);
+    }
+
+    private JsonNode at(Function<String, JsonNode> root, String path, int depth) {
         String[] steps = path.split("\\.", -1);
-        JsonNode value = sections.apply(steps[0]);
+        JsonNode value = root.apply(steps[0]);
         for (int i = 1; i < steps.length; i++) {
             JsonNode parent = value.isTextual() ? resolve(value, depth) : value;
             value = parent.has(UNRESOLVED) ? parent : parent.path(steps[i]);

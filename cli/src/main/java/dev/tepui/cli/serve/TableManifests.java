@@ -1,6 +1,7 @@
 package dev.tepui.cli.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.SseSpecification;
@@ -9,7 +10,6 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.standalone.DeclaredTable;
 import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +22,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads the table definitions of {@code --apply}, and translates them as the operator does. Single use. */
 final class TableManifests {
@@ -85,18 +81,8 @@ final class TableManifests {
     }
 
     private void readFile(Path file) throws IOException {
-        LoadSettings settings = LoadSettings.builder()
-                .setLabel(file.toString())
-                .setSchema(new CoreSchema())
-                .build();
-        try (InputStream in = Files.newInputStream(file)) {
-            for (Object document : new Load(settings, new ShortFormConstructor(settings)).loadAllFromInputStream(in)) {
-                if (document != null) {
-                    readDocument(file, document);
-                }
-            }
-        } catch (YamlEngineException e) {
-            throw new RejectedException(file.toString(), "invalid YAML: " + e.getMessage());
+        for (Object document : DefinitionFile.read(file)) {
+            readDocument(file, document);
         }
     }
 
@@ -150,7 +136,8 @@ final class TableManifests {
     }
 
     private void readServerless(Path file, Function<String, JsonNode> sections) {
-        JsonNode resources = new ServerlessVariables(sections).resolve(sections.apply("resources"));
+        JsonNode resources =
+                new ServerlessVariables(sections, name -> included(file, name)).resolve(sections.apply("resources"));
         for (JsonNode template : resources.isArray() ? resources : List.of(resources)) {
             AwsDefinitions.requireResolved(file.toString(), "resources", template);
             AwsDefinitions.requireResolved(file.toString(), "Resources", template.path("Resources"));
@@ -163,8 +150,35 @@ final class TableManifests {
         }
     }
 
+    /** The content of a file that a {@code serverless.yml} refers to; missing unless it is YAML or JSON and exists. */
+    private JsonNode included(Path serverless, String name) {
+        Path file = serverless.resolveSibling(name);
+        if (!name.matches(".*\\.(yaml|yml|json)") || !Files.isRegularFile(file)) {
+            return MissingNode.getInstance();
+        }
+        try {
+            return parser.checkedJson(
+                    file.toString(),
+                    DefinitionFile.read(file).stream().findFirst().orElse(null));
+        } catch (IOException e) {
+            throw new RejectedException(file.toString(), "cannot read the file: " + FailureText.of(e));
+        }
+    }
+
     private void readTemplateTable(Path file, String logicalId, JsonNode resource, TemplateDefaults defaults) {
         String source = file + ": " + logicalId;
+        if (resource.path("Condition").isTextual()) {
+            String name = resource.get("Condition").asText();
+            JsonNode holds = defaults.condition(name);
+            if (holds.isBoolean() && !holds.booleanValue()) {
+                notices.accept(source + ": skipped, because the condition " + name + " is false.");
+                return;
+            }
+            if (!holds.isBoolean()) {
+                notices.accept(source + ": the condition " + name + " cannot be evaluated from the defaults of the"
+                        + " parameters, so the table is created.");
+            }
+        }
         ObjectNode request = AwsDefinitions.ofTemplate(source, logicalId, resource, defaults, notices);
         declare(source, parser.parseRequest(source, request), List.of());
     }

@@ -21,6 +21,8 @@ import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +34,8 @@ final class TableSpecParser {
 
     /** Enough for a sample item with 32 levels. */
     private static final int DEPTH_MAX = 80;
+
+    private static final Pattern FIELD = Pattern.compile("[a-zA-Z]\\w*");
 
     private final ObjectMapper json = JsonMapper.builder()
             .annotationIntrospector(new StrictAnnotations())
@@ -55,15 +59,20 @@ final class TableSpecParser {
 
     /** Throws {@link RejectedException} with the path of the first invalid field. */
     TableSpec parse(String source, Object yaml) {
+        return parse(source, yaml, path -> "spec." + path);
+    }
+
+    /** {@code naming} turns the path of a field into the name that the file has for it. */
+    private TableSpec parse(String source, Object yaml, UnaryOperator<String> naming) {
         if (!(yaml instanceof Map<?, ?> fields)) {
             throw new RejectedException(source, "spec is required and must be an object");
         }
         checkStructure(source, fields, 0, VALUES_MAX);
-        TableSpec spec = convert(source, fields);
+        TableSpec spec = convert(source, fields, naming);
         // A misspelled field has been reported as unknown by now.
         for (String field : List.of("tableName", "attributeDefinitions", "keySchema")) {
             if (fields.get(field) == null) {
-                throw new RejectedException(source, "spec." + field + " is required");
+                throw new RejectedException(source, naming.apply(field) + " is required");
             }
         }
         return spec;
@@ -71,7 +80,10 @@ final class TableSpecParser {
 
     /** Converts the members of a CreateTable request. */
     TableSpec parseRequest(String source, JsonNode request) {
-        return parse(source, json.convertValue(CreateTableShape.rename(request, CreateTableShape::fieldOf), Map.class));
+        return parse(
+                source,
+                json.convertValue(CreateTableShape.rename(request, CreateTableShape::fieldOf), Map.class),
+                path -> FIELD.matcher(path).replaceAll(field -> CreateTableShape.memberOf(field.group())));
     }
 
     /** Converts a part of a YAML document, unless it is too large. */
@@ -80,12 +92,13 @@ final class TableSpecParser {
         return json.valueToTree(yaml);
     }
 
-    private TableSpec convert(String source, Map<?, ?> fields) {
+    private TableSpec convert(String source, Map<?, ?> fields, UnaryOperator<String> naming) {
         try {
             return json.convertValue(fields, TableSpec.class);
         } catch (IllegalArgumentException e) {
             throw new RejectedException(
-                    source, e.getCause() instanceof JsonMappingException cause ? describe(cause) : e.getMessage());
+                    source,
+                    e.getCause() instanceof JsonMappingException cause ? describe(cause, naming) : e.getMessage());
         }
     }
 
@@ -114,10 +127,11 @@ final class TableSpecParser {
         return left;
     }
 
-    private static String describe(JsonMappingException failure) {
-        String path = failure.getPath().stream()
+    private static String describe(JsonMappingException failure, UnaryOperator<String> naming) {
+        String steps = failure.getPath().stream()
                 .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
-                .collect(Collectors.joining("", "spec", ""));
+                .collect(Collectors.joining());
+        String path = naming.apply(steps.replaceFirst("^\\.", ""));
         return switch (failure) {
             case UnrecognizedPropertyException unknown -> "unknown field " + path;
             case MismatchedInputException wrong

@@ -103,7 +103,8 @@ final class TemplateDefaults {
                 };
     }
 
-    private JsonNode condition(String name) {
+    /** The value of a condition; not a boolean if it cannot be evaluated. */
+    JsonNode condition(String name) {
         if (conditions.putIfAbsent(name, UNKNOWN) == null && conditions.size() <= CONDITIONS_MAX) {
             conditions.put(name, evaluate(sections.apply("Conditions").path(name)));
         }

@@ -243,6 +243,84 @@ class TableManifestsTest {
     }
 
     @Test
+    void shouldSkipATableWhoseConditionIsFalse() throws IOException {
+        String alternatives =
+                "Resources:\n" + table("Large", "Condition: Big,", "") + table("Little", "Condition: Small,", "");
+
+        assertThat(read(DEFAULTS + alternatives))
+                .singleElement()
+                .extracting(DeclaredTable::source)
+                .asString()
+                .endsWith("Little");
+        assertThat(read(DEFAULTS + "Resources:\n" + table("Orders", "Condition: Cycle,", "")))
+                .hasSize(1);
+        assertThat(notices)
+                .satisfiesExactly(
+                        skipped -> assertThat(skipped).contains("Large: skipped, because the condition Big is false"),
+                        unknown -> assertThat(unknown).contains("the condition Cycle cannot be evaluated"));
+    }
+
+    @Test
+    void shouldNameAnUnknownPropertyAndItsFile() throws IOException {
+        read("Resources:\n" + table("Orders", "", ", StreamSpecifications: {StreamViewType: NEW_IMAGE}"));
+
+        assertThat(notices).singleElement().asString().contains("tables.yaml: Orders: StreamSpecifications: ignored");
+    }
+
+    @Test
+    void shouldReadJsonThatIsIndentedWithTabs() throws IOException {
+        assertThat(read("""
+{
+\t"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
+\t"AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
+\t"KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]
+}""")).hasSize(1);
+    }
+
+    @Test
+    void shouldReadBooleansAsCloudFormationDoesAndUseTheFilesNamesInErrors() throws IOException {
+        String template =
+                "Resources:\n" + table("Orders", "", ", TimeToLiveSpecification: {AttributeName: t, Enabled: yes}");
+
+        assertThat(read(template).getFirst().json()).contains("\"Enabled\":true");
+        assertThatThrownBy(() -> read(template.replace("yes", "maybe")))
+                .hasMessageEndingWith("Orders: TimeToLiveSpecification.Enabled must be true or false");
+    }
+
+    @Test
+    void shouldRejectARepeatedKeyOnlyIfItConcernsATable() throws IOException {
+        String orders = table("Orders", "", "");
+
+        assertThat(read("Resources:\n  Handler: {Type: a, Timeout: 1, Timeout: 2}\n" + orders))
+                .hasSize(1);
+        assertThatThrownBy(() -> read("Resources:\n" + orders + orders)).hasMessageContaining("duplicate key Orders");
+        assertThatThrownBy(() -> read("Resources:\n" + table("Orders", "", ", TableName: other")))
+                .hasMessageContaining("duplicate key TableName");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    ['${file(parts/tables.yml)}']                        | Resources
+    {Resources: '${file(./parts/tables.yml):Tables}'}    | Tables
+    """)
+    void shouldReadTheFilesThatAServerlessFileIncludes(String resources, String section) throws IOException {
+        Files.createDirectories(directory.resolve("parts"));
+        Files.writeString(
+                directory.resolve("parts/tables.yml"),
+                section + ":\n" + table("Orders", "", "").replace("orders", "'${self:service}-orders'"));
+
+        assertThat(read("service: shop\nresources: " + resources).getFirst().json())
+                .contains("shop-orders");
+    }
+
+    /** A resource of a template, on one line. */
+    private static String table(String id, String attributes, String properties) {
+        return "  " + id + ": {Type: 'AWS::DynamoDB::Table', " + attributes + " Properties: {TableName: orders,"
+                + " BillingMode: PAY_PER_REQUEST, AttributeDefinitions: [{AttributeName: id, AttributeType: S}],"
+                + " KeySchema: [{AttributeName: id, KeyType: HASH}]" + properties + "}}\n";
+    }
+
+    @Test
     void shouldReadListsAndSkipEmptyDocuments() throws IOException {
         assertThat(read("---\n---\nkind: List\nitems:\n-\n" + TABLE.indent(2))).hasSize(1);
         assertThat(notices).isEmpty();

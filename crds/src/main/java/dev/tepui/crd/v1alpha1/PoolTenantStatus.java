@@ -3,6 +3,7 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Map;
 
 /** An account of a shared pool, or a namespace that has asked for one. */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -27,7 +28,16 @@ public record PoolTenantStatus(
         Integer tables,
 
         @JsonPropertyDescription("Why the namespace cannot use the pool, or cannot use all of it.")
-        String message) {
+        String message,
+
+        @JsonPropertyDescription("Why Secrets of the namespace are unusable, by their names.")
+        Map<String, String> unusableSecrets) {
+    /** Creates the status of a tenant without unusable Secrets. */
+    public PoolTenantStatus(
+            String namespace, String namespaceUID, String accountID, State state, Integer tables, String message) {
+        this(namespace, namespaceUID, accountID, state, tables, message, null);
+    }
+
     /** Only an active namespace can use the pool. */
     public enum State {
         Active,
@@ -45,6 +55,13 @@ public record PoolTenantStatus(
 
     /** Returns a copy with another state and message. */
     public PoolTenantStatus with(State otherState, String otherMessage) {
-        return new PoolTenantStatus(namespace, namespaceUID, accountID, otherState, tables, otherMessage);
+        return new PoolTenantStatus(
+                namespace, namespaceUID, accountID, otherState, tables, otherMessage, unusableSecrets);
+    }
+
+    /** Returns a copy with other unusable Secrets. */
+    public PoolTenantStatus withUnusableSecrets(Map<String, String> reasons) {
+        return new PoolTenantStatus(
+                namespace, namespaceUID, accountID, state, tables, message, reasons.isEmpty() ? null : reasons);
     }
 }

@@ -87,6 +87,9 @@ public final class TableStatus {
     @JsonPropertyDescription("The size of the table, in bytes. Refreshed periodically.")
     private Long tableSizeBytes;
 
+    @JsonPropertyDescription("The quotas and the usage of the namespace, if it is a tenant of a shared pool.")
+    private TenantUsage tenant;
+
     @JsonPropertyDescription("The state of the table: `CREATING`, `UPDATING`, `DELETING` or `ACTIVE`.")
     private String tableStatus;
 
@@ -306,6 +309,14 @@ public final class TableStatus {
 
     public void setTableSizeBytes(Long tableSizeBytes) {
         this.tableSizeBytes = tableSizeBytes;
+    }
+
+    public TenantUsage getTenant() {
+        return tenant;
+    }
+
+    public void setTenant(TenantUsage tenant) {
+        this.tenant = tenant;
     }
 
     public String getTableStatus() {

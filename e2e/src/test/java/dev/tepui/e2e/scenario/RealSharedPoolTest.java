@@ -32,11 +32,14 @@ class RealSharedPoolTest {
             "helm upgrade tepui helm/tepui -n tepui-system --reuse-values --wait --set sharedPool=";
 
     /** Commands that act on a pool, which a tenant must not do. */
-    private static final List<String> OF_POOL = List.of(
-            "status", "connect -- true", "top " + TABLE, "slow", "verify", "replace default-a-0", "recover", "report");
+    private static final List<String> OF_POOL =
+            List.of("status", "slow", "verify", "replace default-a-0", "recover", "report");
 
-    private static final List<String> OF_TABLE =
-            List.of("backup " + TABLE + " --name nightly", "restore " + TABLE + " --backup nightly --to copy");
+    private static final List<String> OF_TABLE = List.of(
+            "connect --read-only -- aws dynamodb scan --table-name " + TABLE,
+            "top " + TABLE,
+            "backup " + TABLE + " --name nightly",
+            "restore " + TABLE + " --backup nightly --to copy");
 
     /** Commands that use no pool. */
     private static final List<String> OTHERS = List.of("serve", "migrate", "completion");
@@ -147,6 +150,10 @@ class RealSharedPoolTest {
     private void usePlugin(String team, String platform) throws IOException {
         KubectlPlugin plugin = new KubectlPlugin(cluster, team, scratch);
         String other = TEAMS.get(1 - TEAMS.indexOf(team));
+        cluster.run(as(team) + """
+        kubectl patch table.tepui.dev %s --type merge -p '{"spec": {"contributorInsights": "ENABLED"}}'
+        kubectl wait --for=jsonpath={.status.observedGeneration}=2 table.tepui.dev/%1$s
+        """.formatted(TABLE));
         String help = plugin.shell("kubectl tepui --help")
                 .text()
                 .split("Commands:")[1]

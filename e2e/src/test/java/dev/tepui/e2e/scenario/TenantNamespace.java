@@ -38,6 +38,25 @@ final class TenantNamespace implements AutoCloseable {
         label(true);
     }
 
+    /** Shares the cluster's pool, with these entries of {@code spec.sharing.tenants} in single quotes. */
+    static void share(TestCluster cluster, String tenants) {
+        cluster.patchPool("""
+        {"spec": {"authentication": "Required",
+          "sharing": {"namespaceSelector": {"matchLabels": {"tenant": "true"}}, "tenants": [%s]}}}
+        """.formatted(tenants.replace('\'', '"')));
+    }
+
+    /** Gives a ServiceAccount a Role with one rule. */
+    void grant(String serviceAccount, String rule) {
+        String head = "apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: " + serviceAccount + "}\n";
+        apply(head + "kind: Role\nrules: [" + rule + "]");
+        apply(head + """
+        kind: RoleBinding
+        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: %s}
+        subjects: [{kind: ServiceAccount, name: %1$s, namespace: %s}]
+        """.formatted(serviceAccount, name));
+    }
+
     /** Creates the namespace if necessary, and sets whether the pool selects it. */
     void label(boolean isSelected) {
         kubernetes

@@ -38,10 +38,7 @@ class TenantsTest {
 
     private void share(TestCluster cluster, String tenants) {
         shared = cluster;
-        cluster.patchPool("""
-                {"spec": {"authentication": "Required",
-                  "sharing": {"namespaceSelector": {"matchLabels": {"tenant": "true"}}, "tenants": [%s]}}}
-                """.formatted(tenants.replace('\'', '"')));
+        TenantNamespace.share(cluster, tenants);
     }
 
     private static Map<String, AttributeValue> item(String word) {

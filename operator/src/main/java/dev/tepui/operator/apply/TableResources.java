@@ -49,6 +49,12 @@ public final class TableResources {
         /** The table does not exist. */
         record NotFound() implements Result {}
 
+        /** The table has no resource, as after it was retained. The pool may change it directly. */
+        record NoResource() implements Result {}
+
+        /** The tenant has no room for another table. */
+        record OverQuota(String message) implements Result {}
+
         /** The current resource policy is not the one that the request expected to replace. */
         record OtherPolicy() implements Result {}
 
@@ -85,15 +91,17 @@ public final class TableResources {
 
     private final KubernetesClient client;
     private final PoolTables pools;
+    private final TableQuotaGate quota;
 
     public TableResources(KubernetesClient client, PoolTables pools) {
         this.client = client;
         this.pools = pools;
+        this.quota = new TableQuotaGate(client, pools);
     }
 
     /** Creates the resource. A retry of the request that created it succeeds too. */
     public Result create(ProvisioningRequest origin, TableSpec spec) {
-        return catchRejection(() -> tryCreate(origin, spec));
+        return catchRejection(() -> quota.admit(origin.tenancy(), spec.getTableName(), () -> tryCreate(origin, spec)));
     }
 
     /**
@@ -243,7 +251,7 @@ public final class TableResources {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Table> found = find(origin.tenancy(), tableName);
             if (found.isEmpty()) {
-                return new Result.NotFound();
+                return new Result.NoResource();
             }
             Table table = found.get();
             Optional<Result> stale = checkStaleness(origin, table);
@@ -301,7 +309,7 @@ public final class TableResources {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             List<Table> found = all(origin.tenancy(), tableName);
             if (found.isEmpty()) {
-                return new Result.NotFound();
+                return new Result.NoResource();
             }
             Table table = found.getFirst();
             Optional<Result> rejection = checkStaleness(origin, table).or(() -> obstacleToDeletion(found));

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -24,6 +25,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -79,10 +81,30 @@ public record TenantApplier(NodeClient nodes, IntFunction<byte[]> random) {
         PoolNames names = PoolNames.of(pool);
         AliasObjects objects = new AliasObjects(names, alias);
         List<HasMetadata> outdated = new ArrayList<>();
-        if (TenantObserver.cache(Service.class, context)
-                .get(ResourceID.fromResource(objects.service()))
-                .isEmpty()) {
-            outdated.add(objects.service());
+        Optional<String> image = context.getSecondaryResourcesAsStream(StatefulSet.class)
+                .min(Comparator.comparing(set -> set.getMetadata().getName()))
+                .map(set -> set.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getImage());
+        Service service = objects.service(pool, image);
+        Service existing = TenantObserver.cache(Service.class, context)
+                .get(ResourceID.fromResource(service))
+                .orElse(null);
+        if (existing == null) {
+            outdated.add(service);
+        } else if (Labels.leadsTo(existing, names)
+                && !existing.getMetadata()
+                        .getAnnotations()
+                        .entrySet()
+                        .containsAll(service.getMetadata().getAnnotations().entrySet())) {
+            outdated.add(existing.edit()
+                    .editMetadata()
+                    .addToAnnotations(service.getMetadata().getAnnotations())
+                    .endMetadata()
+                    .build());
         }
         if (!AccessObserver.hasAccountKey(alias, context)) {
             outdated.add(ClientSecret.of(pool, alias, ClientSecret.Pair.random(random)));

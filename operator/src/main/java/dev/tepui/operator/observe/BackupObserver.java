@@ -47,7 +47,7 @@ public final class BackupObserver {
                 .findFirst();
         Optional<PoolAccess> access = pool.flatMap(found -> tokens.access(found, Tenancy.of(backup)))
                 .filter(found -> namespaces.mayUse(backup, found, context.getClient()));
-        boolean cascading = CascadingDeletion.includes(backup, context.getClient());
+        boolean cascading = CascadingDeletion.keepsDataOf(backup, context.getClient());
         Optional<NodeResponse<BackupState>> inPool = access.filter(
                         found -> pool.filter(Member::supportBackups).isPresent() && !cascading)
                 .map(found -> inPool(backup, Tenancy.of(backup), found));

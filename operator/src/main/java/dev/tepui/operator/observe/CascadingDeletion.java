@@ -1,5 +1,6 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Tenancy;
 import io.fabric8.kubernetes.api.model.APIResourceList;
@@ -8,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.util.function.BooleanSupplier;
 
 /**
  * Detects that a resource is being deleted together with its namespace or its CRD. That is not a request to delete the
@@ -24,14 +26,25 @@ final class CascadingDeletion {
 
     /**
      * Like {@link #includes}. A shared pool outlives its tenant's namespace, so the deletion policy applies there. A
-     * protected table is kept, instead of blocking the deletion of the namespace.
+     * protected table is kept, instead of blocking the deletion of the namespace. The pool's protection applies if the
+     * spec omits the field.
      */
-    static boolean keepsDataOf(Table table, KubernetesClient client) {
-        boolean followsPolicy = Tenancy.of(table).isTenant()
-                && !Boolean.TRUE.equals(table.getSpec().getDeletionProtectionEnabled());
-        return followsPolicy
-                ? table.isMarkedForDeletion() && isDefinitionDeleted(table, client)
-                : includes(table, client);
+    static boolean keepsDataOf(Table table, BooleanSupplier isProtectedInPool, KubernetesClient client) {
+        if (!table.isMarkedForDeletion() || !Tenancy.of(table).isTenant()) {
+            return includes(table, client);
+        }
+        Boolean isProtected = table.getSpec().getDeletionProtectionEnabled();
+        return isDefinitionDeleted(table, client)
+                || !Boolean.FALSE.equals(isProtected)
+                        && isNamespaceDeleted(table, client)
+                        && (isProtected != null || isProtectedInPool.getAsBoolean());
+    }
+
+    /** Like {@link #includes}, but the deletion policy applies when a tenant's namespace is deleted. */
+    static boolean keepsDataOf(Backup backup, KubernetesClient client) {
+        return Tenancy.of(backup).isTenant()
+                ? backup.isMarkedForDeletion() && isDefinitionDeleted(backup, client)
+                : includes(backup, client);
     }
 
     private static boolean isNamespaceDeleted(HasMetadata resource, KubernetesClient client) {

@@ -8,6 +8,7 @@ import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,7 +24,12 @@ public record PoolTables(KubernetesClient client, NodeClient nodes, AdminTokens 
         return ask(tenancy, access -> nodes.checkFence(access, tableName, fence));
     }
 
-    private NodeResponse<TableState> ask(Tenancy tenancy, Function<PoolAccess, NodeResponse<TableState>> call) {
+    /** See {@link NodeClient#tables}. */
+    public NodeResponse<List<TableState>> tables(Tenancy tenancy) {
+        return ask(tenancy, nodes::tables);
+    }
+
+    private <T> NodeResponse<T> ask(Tenancy tenancy, Function<PoolAccess, NodeResponse<T>> call) {
         PoolNames names = tenancy.pool();
         StoragePool pool = client.resources(StoragePool.class)
                 .inNamespace(names.namespace())

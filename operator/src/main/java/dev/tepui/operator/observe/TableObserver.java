@@ -69,7 +69,8 @@ public final class TableObserver {
                 .findFirst();
         Optional<PoolAccess> access = pool.flatMap(found -> tokens.access(found, tenancy))
                 .filter(found -> namespaces.mayUse(table, found, context.getClient()));
-        boolean cascading = CascadingDeletion.keepsDataOf(table, context.getClient());
+        boolean cascading = CascadingDeletion.keepsDataOf(
+                table, () -> access.filter(found -> isProtected(found, table)).isPresent(), context.getClient());
         // Members that are being stopped respond late or never, and their response is not needed.
         Optional<NodeResponse<TableState>> inPool = access.filter(
                         found -> pool.filter(Member::areBootstrapped).isPresent() && !cascading)
@@ -90,6 +91,12 @@ public final class TableObserver {
                 new LiveSources(tenancy.namespace(), context.getClient(), nodes, access.orElseThrow())));
         return new ObservedTable(
                 table, names, pool, access, inPool, namesakes, cascading, earlier, topology, origin, Map.of());
+    }
+
+    private boolean isProtected(PoolAccess access, Table table) {
+        return nodes.table(access, table.getSpec().getTableName())
+                        instanceof NodeResponse.Ok<TableState>(TableState state)
+                && state.definition().path("DeletionProtectionEnabled").asBoolean();
     }
 
     /** How to reach a pool's members; empty while it has no token. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which of the Secrets that a pool's Tables reference are copied to its members. Pure.
@@ -35,6 +37,8 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
     private static final int TENANT_MAX_BYTES = 32 * 1024;
 
     private static final String LABEL = Labels.EXTERNAL_CREDENTIALS + "=true";
+    private static final String NO_ROOM = "The credentials of all tenants have reached the pool's limit of 512 KiB."
+            + " Remove unused keys and certificates from the namespace's Secrets.";
     private static final int EMPTY_FILE_BYTES = "{\"secrets\":{}}".length();
 
     /** A Secret's entry in the file, with its size including the name and the punctuation. */
@@ -92,13 +96,23 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
         return new CredentialsPlan(copied, List.copyOf(problems));
     }
 
-    /** Adds the Secrets of the tenants, by account, as far as the file has room. The smallest go first. */
+    /** Adds the Secrets of the tenants, by account, as far as the file has room. Tenants get equal shares of it. */
     public CredentialsPlan withTenants(Map<String, ObservedCredentials> tenants) {
-        List<Entry> entries = new ArrayList<>();
-        tenants.forEach((account, observed) -> of(observed)
-                .copied()
-                .forEach((name, values) -> entries.add(Entry.of(Tenancy.qualify(account, name), values))));
-        entries.sort(Comparator.comparingInt(Entry::bytes));
+        Map<Entry, Long> tenantBytesWithEntry = new LinkedHashMap<>();
+        tenants.forEach((account, observed) -> {
+            List<Entry> ofTenant = of(observed).copied().entrySet().stream()
+                    .map(secret -> Entry.of(Tenancy.qualify(account, secret.getKey()), secret.getValue()))
+                    .sorted(Comparator.comparingInt(Entry::bytes))
+                    .toList();
+            long sum = 0;
+            for (Entry entry : ofTenant) {
+                sum += entry.bytes();
+                tenantBytesWithEntry.put(entry, sum);
+            }
+        });
+        List<Entry> entries = new ArrayList<>(tenantBytesWithEntry.keySet());
+        entries.sort(Comparator.comparing(tenantBytesWithEntry::get));
+        List<SecretProblem> allProblems = new ArrayList<>(problems);
         Map<String, ObjectNode> all = new TreeMap<>(copied);
         long bytes =
                 file().map(text -> text.getBytes(StandardCharsets.UTF_8).length).orElse(EMPTY_FILE_BYTES);
@@ -106,9 +120,20 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
             bytes += entry.bytes();
             if (bytes <= FILE_MAX_BYTES) {
                 all.put(entry.name(), entry.values());
+            } else {
+                allProblems.add(new SecretProblem(entry.name(), NO_ROOM));
             }
         }
-        return new CredentialsPlan(all, problems);
+        return new CredentialsPlan(all, allProblems);
+    }
+
+    /** The Secrets of a tenant for which {@link #withTenants} had no room, by their local names. */
+    public List<SecretProblem> omittedOf(String account) {
+        String prefix = Tenancy.qualify(account, "");
+        return problems.stream()
+                .filter(problem -> problem.secret().startsWith(prefix))
+                .map(problem -> new SecretProblem(problem.secret().substring(prefix.length()), problem.message()))
+                .toList();
     }
 
     /** The content of the members' credentials file; empty if no Secret is copied. */
@@ -118,13 +143,21 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
         return copied.isEmpty() ? Optional.empty() : Optional.of(file.toString());
     }
 
-    /** Returns the problems of the Secrets that one Table references. */
-    public static List<SecretProblem> problemsOf(Table table, ObservedCredentials observed) {
+    /**
+     * Returns the problems of the Secrets that one Table references.
+     *
+     * @param inPool what a shared pool reports about the Secrets of the Table's namespace
+     */
+    public static List<SecretProblem> problemsOf(
+            Table table, ObservedCredentials observed, Map<String, String> inPool) {
         // The status lags behind the spec, so it would report a Secret that was deleted together with its sink.
         List<SecretReference> references =
                 table.getSpec().getStreamSinks() == null ? SecretReference.of(table) : SecretReference.inSpec(table);
         Set<String> names = references.stream().map(SecretReference::secret).collect(Collectors.toSet());
-        return of(observed).problems().stream()
+        Stream<SecretProblem> reported = inPool.entrySet().stream()
+                .map(entry -> new SecretProblem(
+                        entry.getKey(), "The Secret " + entry.getKey() + " is unusable. " + entry.getValue()));
+        return Stream.concat(of(observed).problems().stream(), reported)
                 .filter(problem -> names.contains(problem.secret()))
                 .toList();
     }

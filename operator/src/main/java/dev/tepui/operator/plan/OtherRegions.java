@@ -10,6 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
 import java.time.Instant;
@@ -34,7 +35,9 @@ final class OtherRegions {
             return wanted;
         }
         ObjectNode known = wanted.deepCopy();
-        if (observed.pool().filter(Member::supportRegions).isEmpty() || isMigrating(observed)) {
+        if (observed.pool().filter(Member::supportRegions).isEmpty()
+                || isMigrating(observed)
+                || Tenancy.of(observed.table()).isTenant()) {
             return known.without(MEMBER);
         }
         StoragePool pool = observed.pool().get();
@@ -61,6 +64,7 @@ final class OtherRegions {
      */
     static boolean awaitsPoolVersion(ObservedTable observed, ObjectNode wanted) {
         return observed.pool()
+                .filter(pool -> !Tenancy.of(observed.table()).isTenant())
                 .filter(pool -> PoolPeer.areWanted(pool) && !Member.supportRegions(pool))
                 .filter(pool -> wanted.path(MEMBER)
                         .valueStream()

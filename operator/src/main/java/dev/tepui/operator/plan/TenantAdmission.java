@@ -42,9 +42,16 @@ public final class TenantAdmission {
                                                 + " has not admitted this namespace yet."))
                         : new TablePlan.Wait(
                                 ConditionReason.POOL_NOT_READY,
-                                "The pool " + tenancy.poolName()
-                                        + " admits this namespace when all its members run a release"
-                                        + " that supports sharing."));
+                                "The pool " + tenancy.poolName() + " admits this namespace when "
+                                        + awaited(pool.orElseThrow()) + "."));
+    }
+
+    private static String awaited(StoragePool pool) {
+        if (Member.areHibernated(pool)) {
+            return "its owner resumes it from hibernation";
+        }
+        // A new pool has the first version until it raises that to the newest one.
+        return Member.supportBackups(pool) ? "all its members run a release that supports sharing" : "it has started";
     }
 
     /** Whether the namespace has no access, and gets none without the pool's owner. */
@@ -69,10 +76,5 @@ public final class TenantAdmission {
                 ? admitted
                 : admitted.with(
                         PoolTenantStatus.State.Pending, Objects.requireNonNullElse(admitted.message(), KEY_NOT_LOADED));
-    }
-
-    /** Whether a tenant is about to become active. One whose key is unusable waits for a user instead. */
-    public static boolean isImminent(PoolTenantStatus tenant) {
-        return tenant.state() == PoolTenantStatus.State.Pending && KEY_NOT_LOADED.equals(tenant.message());
     }
 }

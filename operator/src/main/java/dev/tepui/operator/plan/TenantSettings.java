@@ -8,12 +8,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What {@code spec.sharing} specifies for one namespace. */
-record TenantSettings(PoolSharing sharing, String namespace) {
+public record TenantSettings(PoolSharing sharing, String namespace) {
     Optional<String> account() {
         return own().map(PoolSharing.Tenant::accountID);
     }
 
-    TenantEntry.Limits limits() {
+    public TenantEntry.Limits limits() {
         return new TenantEntry.Limits(
                 quota(PoolSharing.Quota::tables).orElse(0L),
                 quota(PoolSharing.Quota::storage)

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,10 @@ public record VolumeSizePlan(
         Quantity size, List<PersistentVolumeClaim> expand, List<String> expanding, Optional<String> waitsFor) {
     private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
     private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
+    /** The conditions of a PVC that describe an expansion, errors first. */
+    private static final List<String> RESIZE_CONDITIONS =
+            List.of("ControllerResizeError", "NodeResizeError", "FileSystemResizePending", "Resizing");
+
     private static final String STORAGE = "storage";
     private static final String BOUND = "Bound";
 
@@ -128,6 +133,8 @@ public record VolumeSizePlan(
             return Optional.empty();
         }
         return claim.getStatus().getConditions().stream()
+                .filter(condition -> RESIZE_CONDITIONS.contains(condition.getType()))
+                .sorted(Comparator.comparing(condition -> RESIZE_CONDITIONS.indexOf(condition.getType())))
                 .map(condition -> condition.getMessage())
                 .filter(message -> message != null && !message.isBlank())
                 .findFirst();

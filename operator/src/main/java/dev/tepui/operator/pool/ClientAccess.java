@@ -15,8 +15,8 @@ import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.AccessPlan;
 import dev.tepui.operator.plan.CredentialsPlan;
-import dev.tepui.operator.plan.TenantAdmission;
 import dev.tepui.operator.status.AccessOutcome;
+import dev.tepui.operator.status.TenantStatusOf;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +78,8 @@ public final class ClientAccess {
             AccessOutcome access,
             List<PoolTenantStatus> tenants,
             boolean areTenantsConfirmed,
-            boolean hasFunctionSinks) {
-        boolean hasPendingTenants() {
-            return tenants != null && tenants.stream().anyMatch(TenantAdmission::isImminent);
-        }
-    }
+            boolean hasPendingTenants,
+            boolean hasFunctionSinks) {}
 
     /** Must be called before members are started, because they mount the result as a file. */
     Settled settle(
@@ -94,15 +91,17 @@ public final class ClientAccess {
         tenants.active().forEach(tenant -> byAccount.put(tenant.account(), external.apply(tenant.tenancy())));
         List<ObservedCredentials> all =
                 Stream.concat(Stream.of(own), byAccount.values().stream()).toList();
-        AccessOutcome outcome = applier.apply(
-                        observer.observe(pool, tenants.active(), context),
-                        CredentialsPlan.of(own).withTenants(byAccount),
-                        context)
+        CredentialsPlan credentials = CredentialsPlan.of(own).withTenants(byAccount);
+        AccessOutcome outcome = applier.apply(observer.observe(pool, tenants.active(), context), credentials, context)
                 .with(functions.apply(pool, all, context));
+        List<PoolTenantStatus> entries = tenants.statuses().stream()
+                .map(tenant -> TenantStatusOf.withSecrets(tenant, outcome, credentials))
+                .toList();
         return new Settled(
                 outcome,
-                tenants.statuses().isEmpty() ? null : tenants.statuses(),
+                entries.isEmpty() ? null : entries,
                 tenants.isConfirmed(),
+                tenants.awaitsMembers(),
                 all.stream().anyMatch(ObservedCredentials::hasFunctionSinks));
     }
 

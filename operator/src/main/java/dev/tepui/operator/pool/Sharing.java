@@ -4,6 +4,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.TenantEntry;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.apply.MetricsKeyPublisher;
 import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
@@ -23,14 +24,20 @@ import java.util.Optional;
 
 /** Reconciles the tenants of a pool. Called by {@link ClientAccess}. */
 public record Sharing(TenantObserver observer, TenantApplier applier) {
-    /** @param statuses the pool's {@code status.tenants} */
-    record Outcome(List<PoolTenantStatus> statuses, List<ActiveTenant> active, boolean isConfirmed) {}
+    /**
+     * The result of {@link #settle}.
+     *
+     * @param statuses the pool's {@code status.tenants}
+     * @param awaitsMembers whether a tenant becomes active as soon as the members have loaded its key
+     */
+    record Outcome(
+            List<PoolTenantStatus> statuses, List<ActiveTenant> active, boolean isConfirmed, boolean awaitsMembers) {}
 
     /** While the pool does not respond, the last decisions stay, so that no tenant loses its keys. */
     Outcome settle(
             StoragePool pool, Optional<PoolAccess> access, List<NodeStatus> members, Context<StoragePool> context) {
         if (!TenantObserver.mayHaveTenants(pool, context)) {
-            return new Outcome(List.of(), List.of(), true);
+            return new Outcome(List.of(), List.of(), true, false);
         }
         Optional<List<TenantEntry.Holding>> accounts = access.filter(
                         found -> Member.supportTenants(pool) && !Member.areHibernated(pool))
@@ -41,6 +48,7 @@ public record Sharing(TenantObserver observer, TenantApplier applier) {
         List<PoolTenantStatus> statuses =
                 new ArrayList<>(performed.map(TenantPlan::statuses).orElse(Tenancy.statusesOf(pool)));
         List<ActiveTenant> active = new ArrayList<>();
+        List<PoolTenantStatus> unobstructed = new ArrayList<>();
         statuses.replaceAll(status -> {
             Namespace namespace = observed.namespaces().get(status.namespace());
             if (!status.hasAccount()
@@ -56,9 +64,19 @@ public record Sharing(TenantObserver observer, TenantApplier applier) {
             if (namespace.isMarkedForDeletion()) {
                 return status;
             }
-            String message = applier.publish(pool, active.getLast(), context).orElse(status.message());
-            return TenantAdmission.awaitingKey(status.with(status.state(), message), pool, members);
+            Optional<String> problem = applier.publish(pool, active.getLast(), context);
+            PoolTenantStatus published = TenantAdmission.awaitingKey(
+                    status.with(status.state(), problem.orElse(status.message())), pool, members);
+            if (problem.isEmpty()) {
+                unobstructed.add(published);
+            }
+            return published;
         });
-        return new Outcome(statuses, active, performed.isPresent());
+        access.ifPresent(found -> MetricsKeyPublisher.publish(pool, found, context.getClient()));
+        return new Outcome(
+                statuses,
+                active,
+                performed.isPresent(),
+                unobstructed.stream().anyMatch(tenant -> tenant.state() == PoolTenantStatus.State.Pending));
     }
 }

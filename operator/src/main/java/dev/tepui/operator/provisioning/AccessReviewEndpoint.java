@@ -10,6 +10,7 @@ import dev.tepui.operator.observe.RoleReviews;
 import dev.tepui.operator.observe.RoleReviews.Subject;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,6 +33,10 @@ import java.util.regex.Pattern;
 public class AccessReviewEndpoint {
     private static final Pattern SERVICE_ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):([^:]+)");
     private static final String GROUP = "tepui.dev";
+    private static final String ROLES = "serviceaccounts";
+
+    /** The namespace is invalid, is out of the operator's reach, or does not exist. */
+    private static final Set<Integer> PERMANENT_FAILURES = Set.of(400, 403, 404, 422);
 
     /** The largest batch that a storage node sends. */
     private static final int QUESTIONS_MAX = 100;
@@ -49,7 +55,7 @@ public class AccessReviewEndpoint {
     /**
      * Takes {@code {"user", "questions": [{"verb", "resource", "subresource", "table"}]}} and responds through
      * {@link ReviewQueue#respond} with one boolean per question, in the same order. A question without a table applies
-     * to all tables.
+     * to all tables. In a question about {@code serviceaccounts}, the table is the role {@code NAMESPACE.NAME}.
      */
     @POST
     public Response ask(
@@ -87,8 +93,20 @@ public class AccessReviewEndpoint {
         return queue.respond(
                 names,
                 () -> questions.stream()
-                        .map(question -> reviews.isAllowed(subject, tenancy.namespace(), question))
+                        .map(question -> isAllowed(subject, question))
                         .toList());
+    }
+
+    /** A client can name a role in any namespace, also in one where the operator may not ask. */
+    private boolean isAllowed(Subject subject, ResourceAttributes question) {
+        try {
+            return reviews.isAllowed(subject, question.getNamespace(), question);
+        } catch (KubernetesClientException e) {
+            if (question.getResource().equals(ROLES) && PERMANENT_FAILURES.contains(e.getCode())) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private static Subject subject(String user) {
@@ -107,6 +125,16 @@ public class AccessReviewEndpoint {
                 .withVerb(question.path("verb").asText())
                 .withResource(question.path("resource").asText())
                 .withSubresource(question.path("subresource").asText());
+        if (wanted.getResource().equals(ROLES)) {
+            String[] role = question.path("table").asText().split("\\.", 2);
+            if (role.length < 2) {
+                throw new IllegalArgumentException("The role is not NAMESPACE.NAME: " + role[0]);
+            }
+            return Optional.of(wanted.withGroup("")
+                    .withNamespace(role[0])
+                    .withName(role[1])
+                    .build());
+        }
         return question.hasNonNull("table")
                 ? tables.resourceOf(tenancy, question.get("table").asText())
                         .map(name -> wanted.withName(name).build())

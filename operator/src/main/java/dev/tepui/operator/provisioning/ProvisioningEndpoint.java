@@ -127,6 +127,11 @@ public class ProvisioningEndpoint {
             case Result.NotFound none ->
                 MemberRequest.error(
                         HttpURLConnection.HTTP_NOT_FOUND, "ResourceNotFound", "Requested resource not found");
+            case Result.NoResource none ->
+                MemberRequest.error(
+                        HttpURLConnection.HTTP_NOT_FOUND, "NoTableResource", "Requested resource not found");
+            case Result.OverQuota full ->
+                MemberRequest.error(HttpURLConnection.HTTP_CONFLICT, "LimitExceeded", full.message());
             case Result.InUse taken ->
                 MemberRequest.error(HttpURLConnection.HTTP_CONFLICT, "ResourceInUse", taken.message());
             case Result.OtherPolicy other ->

@@ -29,6 +29,14 @@ public record AccessOutcome(List<String> conflicts, List<String> refused, List<K
                 Stream.concat(problems.stream(), more.stream()).toList());
     }
 
+    /** The problems of the Secrets in one namespace. */
+    List<KeyProblem> problemsIn(String namespace) {
+        return problems.stream()
+                .filter(problem ->
+                        namespace.equals(problem.secret().getMetadata().getNamespace()))
+                .toList();
+    }
+
     /** Whether the access file, which members need to start, is in place. */
     public boolean isSettled() {
         return conflicts.isEmpty() && refused.isEmpty();

@@ -88,12 +88,13 @@ final class AccessStatusOf {
     static List<Fact> facts(StoragePool pool, PoolAccessStatus status, AccessOutcome outcome) {
         List<Fact> facts = new ArrayList<>();
         facts.add(required(AccessPlan.authentication(pool), status));
-        if (!outcome.problems().isEmpty()) {
+        List<KeyProblem> problems = outcome.problemsIn(pool.getMetadata().getNamespace());
+        if (!problems.isEmpty()) {
             facts.add(Fact.isTrue(
                     ConditionType.CREDENTIALS_INVALID,
                     ConditionReason.SECRET_UNUSABLE,
                     some(
-                            outcome.problems().stream()
+                            problems.stream()
                                     .map(problem ->
                                             problem.sentence(pool.getMetadata().getNamespace()))
                                     .toList(),
@@ -145,13 +146,14 @@ final class AccessStatusOf {
     }
 
     /** The problems with Secrets that the pool's conditions have not reported yet. */
-    static List<KeyProblem> unreportedProblems(String namespace, List<Condition> before, AccessOutcome outcome) {
+    static List<KeyProblem> unreportedProblems(StoragePool pool, List<Condition> before, AccessOutcome outcome) {
+        String namespace = pool.getMetadata().getNamespace();
         String reported = Conditions.find(before, ConditionType.CREDENTIALS_INVALID)
                 .map(Condition::getMessage)
                 .orElse("");
-        return outcome.problems().stream()
+        Stream<KeyProblem> own = outcome.problemsIn(namespace).stream()
                 .limit(NAMED)
-                .filter(problem -> !reported.contains(problem.sentence(namespace)))
-                .toList();
+                .filter(problem -> !reported.contains(problem.sentence(namespace)));
+        return Stream.concat(own, TenantStatusOf.unreported(pool, outcome)).toList();
     }
 }

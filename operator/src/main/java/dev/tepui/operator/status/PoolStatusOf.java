@@ -180,8 +180,7 @@ public final class PoolStatusOf {
 
     /** The unusable client Secrets that have not been reported yet. */
     public static List<KeyProblem> newProblems(StoragePool pool, PoolOutcome outcome) {
-        return AccessStatusOf.unreportedProblems(
-                pool.getMetadata().getNamespace(), conditionsBefore(pool), outcome.access());
+        return AccessStatusOf.unreportedProblems(pool, conditionsBefore(pool), outcome.access());
     }
 
     /** The event for an unusable client Secret. */

@@ -10,6 +10,7 @@ import dev.tepui.crd.v1alpha1.TableReplica;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedTable;
 import java.time.Instant;
 import java.util.List;
@@ -139,6 +140,12 @@ final class ReplicaStatusOf {
         String own = pool.get().getSpec().getRegion();
         if (wanted.stream().allMatch(replica -> own.equals(replica.regionName()))) {
             return Optional.empty();
+        }
+        if (Tenancy.of(observed.table()).isTenant()) {
+            return Optional.of(new Advice(
+                    ConditionReason.FIELD_WITHOUT_EFFECT,
+                    "tableReplicas: the tenants of a shared pool cannot have global tables, so this table has no"
+                            + " replicas. Use a pool of your own."));
         }
         String why = !Member.supportRegions(pool.get())
                 ? "takes effect when all members of the pool run a release that supports it."

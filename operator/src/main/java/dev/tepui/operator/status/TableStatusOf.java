@@ -314,6 +314,7 @@ public final class TableStatusOf {
         facts.add(ready(observed, state));
         IndexStatusOf.active(observed.table(), state).ifPresent(facts::add);
         IndexStatusOf.behind(state).ifPresent(facts::add);
+        QuotaStatusOf.exceeded(state).ifPresent(facts::add);
         reconciling.ifPresent(facts::add);
         facts.add(reconciling
                 .map(why -> Fact.isFalse(ConditionType.RESOURCE_SYNCED, why.reason(), why.message()))
@@ -343,8 +344,12 @@ public final class TableStatusOf {
                         ConditionType.READY,
                         ConditionReason.POOL_NOT_READY,
                         notReady(Tenancy.of(observed.table()), problem)))
-                .orElseGet(
-                        () -> Fact.isTrue(ConditionType.READY, ConditionReason.ACTIVE, "The table serves requests."));
+                .orElseGet(() -> Fact.isTrue(
+                        ConditionType.READY,
+                        ConditionReason.ACTIVE,
+                        QuotaStatusOf.exceeded(state).isPresent()
+                                ? "The table serves reads and deletions, but the namespace has reached its storage quota."
+                                : "The table serves requests."));
     }
 
     /** The pool's message can name the tables of other tenants. */
@@ -403,6 +408,7 @@ public final class TableStatusOf {
         status.setPoolID(observed.pool().orElseThrow().getStatus().getPoolID());
         status.setItemCount(state.itemCount());
         status.setTableSizeBytes(state.sizeBytes());
+        status.setTenant(QuotaStatusOf.usage(state));
         status.setLatestStreamARN(state.latestStreamArn());
         status.setLatestStreamLabel(state.latestStreamLabel());
         IndexDescriptions indexes = new IndexDescriptions(observed.table(), state);

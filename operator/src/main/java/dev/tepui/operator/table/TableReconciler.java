@@ -3,6 +3,7 @@ package dev.tepui.operator.table;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.GlobalTable;
+import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
@@ -17,6 +18,7 @@ import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.TableNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.CredentialsObserver;
@@ -213,7 +215,12 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     }
 
     private static Map<String, String> secretProblems(Table table, Context<Table> context) {
-        return CredentialsPlan.problemsOf(table, CredentialsObserver.observe(table, context)).stream()
+        Map<String, String> inPool = context.getSecondaryResourcesAsStream(StoragePool.class)
+                .findFirst()
+                .flatMap(Tenancy.of(table)::statusIn)
+                .map(PoolTenantStatus::unusableSecrets)
+                .orElse(Map.of());
+        return CredentialsPlan.problemsOf(table, CredentialsObserver.observe(table, context), inPool).stream()
                 .collect(Collectors.toMap(
                         SecretProblem::secret, SecretProblem::message, (one, other) -> one, TreeMap::new));
     }

@@ -156,6 +156,7 @@ public final class FakeNodeClient implements NodeClient {
                 before == null ? null : before.restoreInPlace(),
                 null,
                 migration(before == null ? null : before.migration(), table.migration()),
+                null,
                 definition.path("Replicas").findValuesAsText("RegionName").stream()
                         .map(region -> new TableState.Replica(region, "CREATING", null, null, null))
                         .toList());

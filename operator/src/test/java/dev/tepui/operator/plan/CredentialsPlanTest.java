@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,34 @@ class CredentialsPlanTest {
         assertThat(plan.file()).contains(Files.readString(GOLDEN).strip());
         assertThat(plan.problems()).isEmpty();
         assertThat(plan.toString()).doesNotContain("t0k3n");
+    }
+
+    @Test
+    void shouldShareTheFileEquallyAmongTenantsAndReportWhatDoesNotFit() {
+        Table table = table(
+                "orders", "streamSinks: [{name: a, credentialsSecretName: a, deadLetterCredentialsSecretName: b}]");
+        Map<String, ObservedCredentials> tenants = new TreeMap<>();
+        for (int tenant = 10; tenant < 27; tenant++) {
+            tenants.put(
+                    "1111111111" + tenant,
+                    observed(
+                            List.of(table),
+                            labelled("a", "token", "x".repeat(16_000)),
+                            labelled("b", "token", "x".repeat(16_001))));
+        }
+
+        CredentialsPlan plan = CredentialsPlan.of(observed(List.of())).withTenants(tenants);
+
+        assertThat(plan.copied().keySet())
+                .filteredOn(name -> name.endsWith("~a"))
+                .hasSize(17);
+        SecretProblem omitted = plan.omittedOf("111111111126").getFirst();
+        assertThat(CredentialsPlan.problemsOf(
+                        table, tenants.get("111111111126"), Map.of(omitted.secret(), omitted.message())))
+                .singleElement()
+                .extracting(SecretProblem::message)
+                .asString()
+                .contains("The Secret b is unusable", "limit of 512 KiB");
     }
 
     @Test
@@ -215,7 +244,7 @@ class CredentialsPlanTest {
     }
 
     private static List<String> messages(Table table, ObservedCredentials observed) {
-        return CredentialsPlan.problemsOf(table, observed).stream()
+        return CredentialsPlan.problemsOf(table, observed, Map.of()).stream()
                 .map(SecretProblem::message)
                 .toList();
     }

@@ -166,9 +166,9 @@ class TenantPlanTest {
 
         assertThat(TenantAdmission.awaitingKey(admitted, pool, members).state())
                 .isEqualTo(PoolTenantStatus.State.Pending);
-        assertThat(List.of(admitted, admitted.with(admitted.state(), "The key is unusable.")))
-                .map(tenant -> TenantAdmission.isImminent(TenantAdmission.awaitingKey(tenant, pool, members)))
-                .containsExactly(true, false);
+        PoolTenantStatus obstructed = admitted.with(admitted.state(), "The key is unusable.");
+        assertThat(TenantAdmission.awaitingKey(obstructed, pool, members).message())
+                .isEqualTo("The key is unusable.");
         assertThat(TenantAdmission.awaitingKey(admitted, pool, members.subList(0, 1)))
                 .isEqualTo(admitted);
         pool.setStatus(new StoragePoolStatus());

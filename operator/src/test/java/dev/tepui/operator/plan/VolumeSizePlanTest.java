@@ -11,11 +11,13 @@ import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimConditionBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class VolumeSizePlanTest {
@@ -68,6 +70,21 @@ class VolumeSizePlanTest {
 
     private static List<String> names(List<PersistentVolumeClaim> claims) {
         return claims.stream().map(claim -> claim.getMetadata().getName()).toList();
+    }
+
+    @Test
+    void shouldReportTheConditionThatIsAboutTheExpansion() {
+        has("a", "20Gi", "10Gi");
+        claims.get("a")
+                .getStatus()
+                .setConditions(Stream.of("Unused", "Resizing", "ControllerResizeError")
+                        .map(type -> new PersistentVolumeClaimConditionBuilder()
+                                .withType(type)
+                                .withMessage("about " + type)
+                                .build())
+                        .toList());
+
+        assertThat(decide("20Gi", null).waitsFor()).contains("about ControllerResizeError");
     }
 
     @Test

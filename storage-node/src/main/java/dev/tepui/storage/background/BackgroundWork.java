@@ -32,6 +32,7 @@ import dev.tepui.storage.background.maintenance.PoolVersionUpgrader;
 import dev.tepui.storage.background.maintenance.RecoveryRepair;
 import dev.tepui.storage.background.maintenance.SpaceReclamation;
 import dev.tepui.storage.background.maintenance.SplitCoordinator;
+import dev.tepui.storage.background.maintenance.SplitPolicy;
 import dev.tepui.storage.background.maintenance.TableAutoscaler;
 import dev.tepui.storage.background.maintenance.TimeMarker;
 import dev.tepui.storage.background.maintenance.TransactionRecovery;
@@ -280,7 +281,13 @@ public final class BackgroundWork implements AutoCloseable {
     private static JobScheduler.Parts jobParts(Parts parts) {
         PoolMember pool = parts.pool();
         return new JobScheduler.Parts(
-                pool.groups(), pool.tables()::current, pool::leadsWithTime, pool.clock(), parts.runner());
+                pool.groups(),
+                pool.tables()::current,
+                pool::leadsWithTime,
+                pool.clock(),
+                parts.runner(),
+                () -> SplitPolicy.forCells(pool.placements().get(), pool.loads().loads())
+                        .isPresent());
     }
 
     private static TableAutoscaler tableScaling(PoolMember pool, BackgroundRunner runner) {

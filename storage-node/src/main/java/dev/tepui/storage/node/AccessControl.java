@@ -99,22 +99,23 @@ final class AccessControl {
         this.poolTime = poolTime;
         this.file = Configuration.load(() -> new AccessFile(settings));
         this.grantCache = roles.grantCache(scheduler);
+        RequestAuthorizer authorizer = new RequestAuthorizer(
+                grantCache,
+                roles.pool().tables()::current,
+                roles.pool().tables()::latest,
+                roles.region(),
+                this::epochMillis);
         StsEndpoint logins = new StsEndpoint(
                 file,
                 roles.tokenReviews(),
                 this::epochMillis,
                 roles.pool().placements()::poolVersion,
-                namespace -> roles.tenants().accountOf(namespace));
+                authorizer.roles());
         this.access = new AccessGate(
                 new AccessGate.Parts(
                         file,
                         new SignatureAuthentication(file, logins.sessions(), this::epochMillis),
-                        new RequestAuthorizer(
-                                grantCache,
-                                roles.pool().tables()::current,
-                                roles.pool().tables()::latest,
-                                roles.region(),
-                                this::epochMillis),
+                        authorizer,
                         logins,
                         this::epochMillis),
                 (caller, operation, why, passes) -> {

@@ -254,7 +254,14 @@ public final class Node implements AutoCloseable {
                 new ServedRequests(
                         service,
                         counters.requests(),
-                        configuration.diagnostics().open(configuration.pool(), configuration.node(), machine, closing)),
+                        configuration
+                                .diagnostics()
+                                .open(
+                                        configuration.pool(),
+                                        configuration.node(),
+                                        machine,
+                                        closing,
+                                        () -> pool.tables().current().tenants())),
                 extension.adaptation(pool.tables(), pool.groups()));
     }
 
@@ -285,7 +292,8 @@ public final class Node implements AutoCloseable {
         ExecutorService scrapes = machine.newPool("metrics", 2, Integer.MAX_VALUE);
         closing.add(scrapes::shutdownNow);
         Supplier<Tenants> tenants = () -> pool.tables().current().tenants();
-        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics, tenants).register(admin.routes());
+        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics, tenants)
+                .register(admin.routes(), token);
         admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions, scheduler);
         addStatusSections(admin.status());
         integrity.register(admin.routes(), admin.status());

@@ -11,8 +11,10 @@ import dev.tepui.storage.node.metrics.RecoveryMetrics;
 import dev.tepui.storage.node.metrics.StoppedGroupMetrics;
 import dev.tepui.storage.node.metrics.TableLimitMetrics;
 import dev.tepui.storage.node.metrics.TableSizeMetrics;
+import dev.tepui.storage.node.metrics.TenantMetrics;
 import dev.tepui.storage.node.metrics.WritePathMetrics;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.protection.TenantSizes;
 import io.prometheus.client.CollectorRegistry;
 import java.util.function.BooleanSupplier;
 
@@ -52,6 +54,10 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
         metrics.register(new TableSizeMetrics(
                 new TableSizeMetrics.Sources(pool.locals()::catalogue, pool.router(), pool::leads, pool.locals())));
         metrics.register(new TableLimitMetrics(pool.locals()::catalogue));
+        metrics.register(new TenantMetrics(
+                pool.locals()::catalogue,
+                () -> pool.leads(Replica.CATALOGUE),
+                new TenantSizes(pool.locals()::catalogue, pool.router(), pool.clock()::timestampMillis)));
         metrics.register(
                 new HotKeyMetrics(pool.locals()::catalogue, pool.hotKeys().counters()));
         metrics.register(new MigrationMetrics(work.migrations()::statuses, pool.clock()::timestampMillis));

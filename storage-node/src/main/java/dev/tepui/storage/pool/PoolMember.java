@@ -40,6 +40,7 @@ import dev.tepui.storage.pool.poison.PoisonEntries;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
 import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.pool.protection.StorageQuotas;
+import dev.tepui.storage.pool.protection.TenantSizes;
 import dev.tepui.storage.pool.protection.VectorWrites;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.storage.task.Machine;
@@ -175,7 +176,10 @@ public final class PoolMember implements AutoCloseable {
                         resourcePressure::isMemoryForVectorsLowFor,
                         locals::catalogue,
                         router::groupOf),
-                new StorageQuotas(locals::catalogue, accounts, router, parts.scheduler()::nowMillis));
+                new StorageQuotas(
+                        locals::catalogue,
+                        accounts,
+                        new TenantSizes(locals::catalogue, router, parts.scheduler()::nowMillis)));
     }
 
     private Tables newTables() {

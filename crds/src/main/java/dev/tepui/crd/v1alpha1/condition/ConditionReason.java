@@ -165,6 +165,8 @@ public enum ConditionReason {
      * of a function sink; the message names it and gives the reason.
      */
     SECRET_UNUSABLE("SecretUnusable"),
+    /** The namespace has reached its storage quota in a shared pool, so writes that add data fail. */
+    STORAGE_QUOTA_REACHED("StorageQuotaReached"),
     /** The pool serves all requests, but some members are unavailable, so it has less redundancy. */
     DEGRADED("Degraded"),
     /**

@@ -63,6 +63,8 @@ public enum ConditionType {
     INDEXES_ACTIVE("IndexesActive"),
     /** True while an index lags more than a minute behind its table; absent otherwise. */
     INDEXES_BEHIND("IndexesBehind"),
+    /** True while the table's namespace has reached its storage quota in a shared pool; absent otherwise. */
+    QUOTA_EXCEEDED("QuotaExceeded"),
     /** Whether changes reach all stream sinks; absent when there are none. */
     STREAM_SINKS_DELIVERING("StreamSinksDelivering"),
     /**

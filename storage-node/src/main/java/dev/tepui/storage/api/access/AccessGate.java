@@ -177,8 +177,16 @@ public final class AccessGate {
         return ApiError.of(ApiError.Type.ACCESS_DENIED, Tenants.notShared(account));
     }
 
-    /** Only the latest registry can deny an account, because a restarted member may not know it yet. */
     private <T> CompletionStage<T> ifActive(Caller caller, Function<Tenants, CompletionStage<T>> decision) {
+        return caller.principal() instanceof Principal.ServiceAccount session && session.chain() != null
+                ? parts.authorization()
+                        .verifySession(session)
+                        .thenCompose(verified -> ifAccountIsActive(caller, decision))
+                : ifAccountIsActive(caller, decision);
+    }
+
+    /** Only the latest registry can deny an account, because a restarted member may not know it yet. */
+    private <T> CompletionStage<T> ifAccountIsActive(Caller caller, Function<Tenants, CompletionStage<T>> decision) {
         Account account = caller.principal().account();
         Tenants known = parts.authorization().tenants();
         return known.isActive(account)
@@ -204,7 +212,7 @@ public final class AccessGate {
         private final Supplier<RequestHead> arrived;
         private final Caller unknownPeer;
         private final String operation;
-        private RequestHead head;
+        private final RequestHead head;
         private Authentication.Claim claim;
         private ApiError rejection;
         private Caller caller;
@@ -212,13 +220,16 @@ public final class AccessGate {
         private volatile ApiError observedDenial;
 
         AccessCheck(
-                Mode mode,
+                Mode ofPool,
                 Authentication authentication,
                 Supplier<RequestHead> arrived,
                 Caller unknownPeer,
                 String service,
                 String operation) {
-            this.mode = mode;
+            this.head = ofPool == Mode.NONE ? null : arrived.get();
+            // Decided before the signature is checked, so that an expired read-only session cannot write either.
+            this.mode =
+                    ofPool == Mode.OBSERVE && AuthorizationHeader.isOfReadOnlySession(head) ? Mode.REQUIRED : ofPool;
             this.arrived = arrived;
             this.unknownPeer = unknownPeer;
             this.caller = unknownPeer;
@@ -226,7 +237,6 @@ public final class AccessGate {
             if (mode == Mode.NONE) {
                 return;
             }
-            head = arrived.get();
             try {
                 claim = authentication.begin(head, service);
                 if (mode == Mode.REQUIRED) {

@@ -205,7 +205,9 @@ public final class AuditLog {
                 .member("userAgent", login.userAgent());
         Principal who = login.response().principal();
         identity(out.name("userIdentity"), who == null ? login.caller().principal() : who);
-        out.member("errorCode", who == null ? login.response().result() : null)
+        out.member(
+                        "errorCode",
+                        login.response().isOk() ? null : login.response().result())
                 .member("readOnly", true)
                 .member("managementEvent", true);
         return end(out, login.requestId(), omittedBefore);
@@ -251,6 +253,15 @@ public final class AuditLog {
                 out.member("type", "AssumedRole")
                         .member("principalId", account.user())
                         .member("arn", account.arn());
+        }
+        if (principal instanceof Principal.ServiceAccount session && session.chain() != null) {
+            out.name("sessionContext")
+                    .beginObject()
+                    .member(
+                            "sourceIdentity",
+                            session.chain().links().getFirst().caller().user())
+                    .member("originalCaller", session.chain().originalCaller())
+                    .endObject();
         }
         out.member(
                         "accountId",

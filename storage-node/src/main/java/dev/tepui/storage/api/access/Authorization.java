@@ -5,6 +5,7 @@ import dev.tepui.storage.api.operation.PlanAuthorizer;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.identity.Principal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -31,6 +32,13 @@ public interface Authorization {
      *     with
      */
     default CompletionStage<Void> permit(Caller caller, ItemAccessKind use, String tableOrNull) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Fails with the {@code ApiError} to respond with if the principal may no longer use the role that it has assumed.
+     */
+    default CompletionStage<Void> verifySession(Principal principal) {
         return CompletableFuture.completedFuture(null);
     }
 

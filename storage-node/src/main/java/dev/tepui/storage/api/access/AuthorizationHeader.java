@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.access.signature.RequestHead;
+import dev.tepui.storage.model.identity.Principal;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -50,6 +51,12 @@ record AuthorizationHeader(String algorithm, Map<String, String> parameters) {
     static String accessKeyId(RequestHead head) {
         AuthorizationHeader header = of(head);
         return header == null ? null : header.accessKeyId();
+    }
+
+    /** Whether a request claims to belong to a read-only session. */
+    static boolean isOfReadOnlySession(RequestHead head) {
+        String text = head.header("authorization");
+        return text != null && text.contains(Principal.READ_ONLY_KEY);
     }
 
     private String accessKeyId() {

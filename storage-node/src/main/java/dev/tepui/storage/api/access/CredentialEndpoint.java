@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -13,6 +14,11 @@ public interface CredentialEndpoint {
      * @param principal the authenticated principal; null if there is none
      */
     record Response(int status, String body, String result, Principal principal) {
+        /** Whether the request has succeeded. */
+        public boolean isOk() {
+            return status == 200;
+        }
+
         /** Omits the body, which contains secrets. */
         @Override
         public String toString() {
@@ -26,7 +32,7 @@ public interface CredentialEndpoint {
      * @param signer supplies the request's signer; call it only if the action needs one. Throws {@code ApiError} if the
      *     signer is denied
      */
-    CompletionStage<Response> respond(byte[] body, Supplier<Principal> signer, String requestId);
+    CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String requestId);
 
     /** Responds in JSON to a container that sends its token in the Authorization header, which may be null. */
     CompletionStage<Response> respondToContainer(String authorization);

@@ -57,6 +57,7 @@ public final class RequestAuthorizer implements Authorization {
 
     private final RequiredPermissions demands;
     private final GrantCache rights;
+    private final RoleTrust trust;
     private final Supplier<Catalogue> known;
     private final Supplier<CompletionStage<Catalogue>> latest;
     private final LongSupplier epochMillis;
@@ -76,9 +77,20 @@ public final class RequestAuthorizer implements Authorization {
             LongSupplier epochMillis) {
         this.demands = new RequiredPermissions(region);
         this.rights = rights;
+        this.trust = new RoleTrust(rights, this::tenants, epochMillis);
         this.known = known;
         this.latest = latest;
         this.epochMillis = epochMillis;
+    }
+
+    /** Decides on AssumeRole, with the same permissions that later end its sessions. */
+    public Roles roles() {
+        return trust;
+    }
+
+    @Override
+    public CompletionStage<Void> verifySession(Principal principal) {
+        return trust.verify(principal);
     }
 
     @Override
@@ -116,6 +128,9 @@ public final class RequestAuthorizer implements Authorization {
     private CompletionStage<PlanAuthorizer> authorizeRequest(
             Call call, String operation, List<RequiredPermission> wanted, Catalogue catalogue) {
         for (RequiredPermission demand : wanted) {
+            if (call.caller().principal().isReadOnly() && !demand.onlyReads()) {
+                throw denied(call.caller().principal(), demand, "because the session is read-only");
+            }
             if (demand.isForeignTo(call.caller().principal())
                     && !(CROSS_ACCOUNT.contains(operation)
                             && catalogue.tenants().isActive(Account.of(demand.table())))) {
@@ -142,6 +157,10 @@ public final class RequestAuthorizer implements Authorization {
     /** Ignores the session policy, which is enforced on the item requests themselves. */
     @Override
     public CompletionStage<Void> permit(Caller caller, ItemAccessKind use, String tableOrNull) {
+        if (caller.principal().isReadOnly() && use == ItemAccessKind.PUT) {
+            return CompletableFuture.failedFuture(ApiError.accessDenied(
+                    caller.principal().arn(), use.text(), "any table", "because the session is read-only"));
+        }
         if (!(caller.principal() instanceof ServiceAccount who)) {
             return PERMITTED;
         }

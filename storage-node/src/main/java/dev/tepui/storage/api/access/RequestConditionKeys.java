@@ -2,8 +2,6 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.ItemPlan;
-import dev.tepui.storage.model.identity.Caller;
-import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Numbers;
 import dev.tepui.storage.model.policy.ConditionKey;
@@ -11,13 +9,11 @@ import dev.tepui.storage.model.policy.PolicyRequest;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.wire.shape.Structure;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Supplies the values of the policy condition keys for one required permission of a request. Each value is computed on
@@ -98,11 +94,18 @@ final class RequestConditionKeys implements PolicyRequest.Keys {
         if (key == ConditionKey.REQUEST_TAG) {
             return RequestTags.added(call.request());
         }
+        if (key == ConditionKey.PRINCIPAL_TAG) {
+            return ofCaller().tags(key);
+        }
         return table == null ? List.of() : table.definition().options().tags();
     }
 
+    private CallerConditionKeys ofCaller() {
+        return new CallerConditionKeys(call.caller(), nowMillis, List.of());
+    }
+
     private List<String> find(ConditionKey key) {
-        Caller caller = call.caller();
+
         ItemPlan plan = demand.plan();
         return switch (key) {
             case LEADING_KEYS, FIRST_PARTITION_KEY_VALUES -> partitionKeys(0);
@@ -121,31 +124,22 @@ final class RequestConditionKeys implements PolicyRequest.Keys {
                                         && demand.action().equals("dynamodb:PartiQLSelect")
                                 ? plan.partitionKeys().isEmpty()
                                 : null);
-            case PRINCIPAL_ARN ->
-                one(
-                        caller.principal() instanceof Principal.ServiceAccount account
-                                ? account.roleArn()
-                                : caller.principal().arn());
-            case NAMESPACE -> ofAccount(Principal.ServiceAccount::namespace);
-            case SERVICE_ACCOUNT -> ofAccount(Principal.ServiceAccount::name);
-            case USER_NAME -> ofAccount(account -> account.namespace() + "." + account.name());
-            case USER_ID -> ofAccount(account -> account.namespace() + "." + account.name() + ":" + account.session());
-            case SOURCE_IP -> one(caller.address());
-            case SECURE_TRANSPORT -> one(caller.secure());
-            case CURRENT_TIME -> one(Instant.ofEpochMilli(nowMillis));
+            case PRINCIPAL_ARN,
+                    NAMESPACE,
+                    SERVICE_ACCOUNT,
+                    USER_NAME,
+                    USER_ID,
+                    SOURCE_IP,
+                    SECURE_TRANSPORT,
+                    CURRENT_TIME -> ofCaller().values(key);
             case TAG_KEYS -> RequestTags.keys(call.request());
-            case RESOURCE_TAG, REQUEST_TAG -> throw new IllegalArgumentException(key.text() + " needs a tag key");
+            case RESOURCE_TAG, REQUEST_TAG, PRINCIPAL_TAG ->
+                throw new IllegalArgumentException(key.text() + " needs a tag key");
         };
     }
 
     private static List<String> one(Object valueOrNull) {
         return valueOrNull == null ? List.of() : List.of(valueOrNull.toString());
-    }
-
-    private List<String> ofAccount(Function<Principal.ServiceAccount, String> value) {
-        return call.caller().principal() instanceof Principal.ServiceAccount account
-                ? List.of(value.apply(account))
-                : List.of();
     }
 
     private String select(ItemPlan planOrNull) {

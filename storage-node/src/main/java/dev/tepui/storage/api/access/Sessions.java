@@ -15,7 +15,7 @@ public interface Sessions {
      * @param secret the secret key that signs the session's requests
      * @param expiresMillis the expiry time in epoch milliseconds
      */
-    record Session(String secret, Principal.ServiceAccount principal, long expiresMillis) {
+    record Session(String secret, Principal principal, long expiresMillis) {
         @Override
         public String toString() {
             return "Session[" + principal.arn() + "]";

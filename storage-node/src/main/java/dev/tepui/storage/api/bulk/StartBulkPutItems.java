@@ -13,7 +13,6 @@ import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Backups;
@@ -24,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** StartBulkPutItems: starts a bulk put. Clients poll DescribeBulkOperation for completion. */
 record StartBulkPutItems(Tables tables, Backups backups, BulkDescription description) implements Operation {
@@ -46,7 +46,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
                             : CompletableFuture.completedFuture(earlier);
                 })
                 .thenApply(job -> {
-                    checkParameters(call.request());
+                    checkParameters(call);
                     if (!((BulkPut) job.work()).request().equals(request.json())) {
                         throw ApiError.idempotentParameterMismatch();
                     }
@@ -64,7 +64,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
             throw ApiError.tableNotFound(request.table());
         }
         call.table(table.name());
-        checkParameters(call.request());
+        checkParameters(call);
         call.scope()
                 .checkDestinations(
                         Destinations.ofPrefix(
@@ -100,7 +100,8 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
                 });
     }
 
-    private static void checkParameters(Structure request) {
+    private static void checkParameters(Call call) {
+        Structure request = call.request();
         Structure input = request.structure("InputS3Configuration");
         Structure output = request.structure("OutputS3Configuration");
         if (output.stringList("OutputType").isEmpty()) {
@@ -111,6 +112,7 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
         }
         checkLocation(input, "InputS3Configuration", INPUT_PREFIX_MAX_BYTES);
         checkLocation(output, "OutputS3Configuration", OUTPUT_PREFIX_MAX_BYTES);
+        Stream.of(input, output).forEach(call.scope()::checkBucketOwner);
         checkEncryption(output.string("S3SseAlgorithm"), output.has("S3SseKmsKeyId"));
         if (request.string("ClientToken").length() > TOKEN_MAX_LENGTH) {
             throw invalid("ClientToken must not be longer than " + TOKEN_MAX_LENGTH + " characters");
@@ -121,10 +123,6 @@ record StartBulkPutItems(Tables tables, Backups backups, BulkDescription descrip
         String prefix = location.string("S3KeyPrefix");
         if (prefix != null && prefix.getBytes(StandardCharsets.UTF_8).length > prefixMaxBytes) {
             throw invalid(name + ".S3KeyPrefix is invalid");
-        }
-        // Descriptions show the pool's account, so a client may send it back. Any other owner cannot be verified.
-        if (location.has("S3BucketOwner") && !location.string("S3BucketOwner").equals(Account.OWNER.id())) {
-            throw ApiError.unsupported("S3BucketOwner");
         }
     }
 

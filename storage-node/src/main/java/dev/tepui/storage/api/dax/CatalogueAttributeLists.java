@@ -38,7 +38,7 @@ public final class CatalogueAttributeLists implements AttributeLists {
     /** The maximum size of one list: 28,000 names of ten letters. */
     private static final long LIST_MAX_BYTES = MAX_BYTES / 8;
 
-    /** The maximum total size of one tenant's lists. */
+    /** The maximum total size of one tenant's lists. It is also limited to the room that it leaves to the others. */
     private static final long TENANT_MAX_BYTES = MAX_BYTES / 16;
 
     private static final String TOO_MANY = "One or more parameter values were invalid: Items have too many different"
@@ -150,7 +150,10 @@ public final class CatalogueAttributeLists implements AttributeLists {
                         ? other.bytes()
                         : 0)
                 .sum();
-        return bytes > TENANT_MAX_BYTES;
+        return bytes
+                > Math.min(
+                        TENANT_MAX_BYTES,
+                        MAX_BYTES - tables.current().attributeLists().bytes() - list.bytes());
     }
 
     private CompletionStage<Void> once(Object wanted, Supplier<CompletionStage<Void>> question) {

@@ -79,11 +79,10 @@ final class HttpAccessAdapter {
                 () -> logins.respond(form, () -> signer(request, form), requestId));
     }
 
-    /** The signer of a request for the caller's identity. The other credential requests are unsigned. */
-    private Principal signer(HttpServerRequest request, byte[] received) {
+    /** The signer of a credential request. Those that present a ServiceAccount token are unsigned. */
+    private Caller signer(HttpServerRequest request, byte[] received) {
         return access.begin(() -> head(request), unknownPeer(request), TOKEN_SERVICE, LOGIN)
-                .authenticate(received)
-                .principal();
+                .authenticate(received);
     }
 
     /** Whether the request asks for credentials or for the caller's identity. */

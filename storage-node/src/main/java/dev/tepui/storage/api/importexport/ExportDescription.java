@@ -36,6 +36,7 @@ record ExportDescription(ImportExportJobs exchanges) {
         }
         out.member("ClientToken", request.string("ClientToken"))
                 .member("S3Bucket", wanted.bucket())
+                .member("S3BucketOwner", request.string("S3BucketOwner"))
                 .member("S3Prefix", wanted.prefix())
                 .member("S3SseAlgorithm", ExportRequest.ENCRYPTION);
         ImportExportJobs.writeFailure(out, job);

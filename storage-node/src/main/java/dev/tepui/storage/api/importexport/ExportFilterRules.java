@@ -9,6 +9,7 @@ import dev.tepui.storage.archive.importexport.ExportFilter;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.expression.Paths;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -16,6 +17,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Validates the FilterSpecification of an export by the rules of Query and Scan. Pure. */
 final class ExportFilterRules {
@@ -61,20 +63,30 @@ final class ExportFilterRules {
         }
     }
 
-    /** Rejects a large request, given as the JSON to store, if the catalogue has no room for it. */
-    static void checkRoom(Catalogue catalogue, String request) {
+    /**
+     * Rejects a large request, given as the JSON to store, if the catalogue has no room for it. A tenant may use only
+     * as much as it leaves to the others.
+     */
+    static void checkRoom(Catalogue catalogue, Account account, String request) {
         if (request.length() <= ORDINARY_LENGTH) {
             return;
         }
-        long stored = catalogue.jobs().values().stream()
+        long free = LARGE_TOTAL_LENGTH - request.length() - largeLength(catalogue, job -> true);
+        long own =
+                request.length() + largeLength(catalogue, job -> job.account().equals(account));
+        if (free < (account.isTenant() ? own : 0)) {
+            throw ApiError.limitExceeded("Export requests larger than 16 KiB may total 8 MiB in 90 days"
+                    + (account.isTenant() ? " for all tenants together" : "") + ". Use a smaller FilterSpecification");
+        }
+    }
+
+    private static long largeLength(Catalogue catalogue, Predicate<Job> counts) {
+        return catalogue.jobs().values().stream()
+                .filter(counts)
                 .mapToLong(job -> job.work() instanceof Job.Export export
                         ? export.request().length()
                         : 0)
                 .filter(length -> length > ORDINARY_LENGTH)
                 .sum();
-        if (stored + request.length() > LARGE_TOTAL_LENGTH) {
-            throw ApiError.limitExceeded("Export requests larger than 16 KiB may total 8 MiB in 90 days. "
-                    + "Use a smaller FilterSpecification");
-        }
     }
 }

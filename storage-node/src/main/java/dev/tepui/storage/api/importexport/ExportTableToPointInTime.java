@@ -30,6 +30,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         check(request);
+        call.scope().checkBucketOwner(request);
         call.scope().checkDestinations(Destinations.ofFolder(request.string("S3Bucket"), request.string("S3Prefix")));
         ExportFilter filter =
                 ExportFilterRules.parse(request, exchanges.backups().poolVersion());
@@ -84,9 +85,6 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
             // Encryption is configured on the bucket itself.
             throw ApiError.unsupported("S3SseAlgorithm=KMS");
         }
-        if (request.has("S3BucketOwner")) {
-            throw ApiError.unsupported("S3BucketOwner");
-        }
     }
 
     private CompletionStage<Reply> begin(Call call, Catalogue catalogue, ExportFilter filter) {
@@ -98,7 +96,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
         call.table(table.name());
         ExportFilterRules.checkFor(table, filter, exchanges.backups().poolVersion());
         String request = StructureJson.text(call.request());
-        ExportFilterRules.checkRoom(catalogue, request);
+        ExportFilterRules.checkRoom(catalogue, table.account(), request);
         long now = exchanges.now();
         ExportWindow window = ExportWindow.of(call.request(), table, now);
         if (!table.continuousBackups().enabled()) {

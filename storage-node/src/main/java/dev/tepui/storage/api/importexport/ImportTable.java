@@ -22,9 +22,7 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
         String name = call.account().qualify(wanted.table().name());
         call.scope().checkDestinations(Destinations.ofPrefix(wanted.bucket(), wanted.prefix()));
         encryption.check(request.structure("TableCreationParameters"), "SSESpecification");
-        if (request.structure("S3BucketSource").has("S3BucketOwner")) {
-            throw ApiError.unsupported("S3BucketOwner");
-        }
+        call.scope().checkBucketOwner(request.structure("S3BucketSource"));
         return exchanges
                 .tables()
                 .latest()

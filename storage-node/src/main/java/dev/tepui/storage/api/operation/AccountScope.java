@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TableName;
+import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 
 /**
@@ -43,6 +44,17 @@ public record AccountScope(Account account, Tenants tenants) {
     /** The owner's clients may use any unknown ID for their own account. A tenant must not learn which IDs exist. */
     private Account reach(Account named) {
         return tenants.find(account.isTenant() ? account : named).isPresent() ? named : account;
+    }
+
+    /**
+     * Rejects an S3BucketOwner other than the caller's account, because the pool cannot verify it. Descriptions of bulk
+     * puts show the owner's account, so a client may also send that back.
+     */
+    public void checkBucketOwner(Structure location) {
+        String owner = location.string("S3BucketOwner");
+        if (owner != null && !owner.equals(account.id()) && !owner.equals(Account.OWNER.id())) {
+            throw ApiError.unsupported("S3BucketOwner");
+        }
     }
 
     /** Denies a request that makes members contact a destination that the account may not use. */

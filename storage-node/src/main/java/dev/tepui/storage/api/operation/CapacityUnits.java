@@ -78,9 +78,12 @@ public record CapacityUnits(
         return sum;
     }
 
-    /** Doubles the units, as for a transaction. Source: DynamoDB's developer guide, read and write operations. */
+    /**
+     * Doubles the units, as for a transaction, except those of global secondary indexes. These are updated after the
+     * commit, by ordinary writes. Source: DynamoDB's developer guide, and measurements on AWS.
+     */
     public CapacityUnits twice() {
-        return plus(this);
+        return plus(new CapacityUnits(table, local, Map.of(), vectorBytes));
     }
 
     /** The sum of both. */

@@ -72,11 +72,19 @@ final class DescribeStream implements Operation {
                     .filter(shard -> filter == null || filter.string("ShardId").equals(shard.parentId()))
                     .filter(shard -> after == null || shard.id().compareTo(after) > 0)
                     .toList();
-            return kept(found, shards).thenApply(rest -> {
+            return awaitKept(found, shards).thenApply(rest -> {
                 List<KeptShard> page = rest.subList(0, Math.min(most, rest.size()));
                 return out -> write(out, found, page, page.size() < rest.size());
             });
         });
+    }
+
+    /** A client may describe a stream as soon as its table names it, and expects to find its open shards. */
+    private CompletionStage<List<KeptShard>> awaitKept(StreamLookup.Found found, List<StreamShard> shards) {
+        return kept(found, shards)
+                .thenCompose(known -> known.size() < shards.size() && found.isEnabling()
+                        ? streams.awaitEnabled(found).thenCompose(enabled -> kept(found, shards))
+                        : CompletableFuture.completedFuture(known));
     }
 
     /** The shards whose groups have a capture for the stream. */

@@ -22,10 +22,17 @@ import java.util.stream.Stream;
 
 /** Finds streams, their shards, and the groups' captures for them. Thread-safe. */
 record StreamLookup(Tables tables, Groups groups, String region, StreamRetention retention) {
+    /** The groups open their shards in well under a second, unless one has no leader. */
+    private static final long ENABLING_MAX_MILLIS = 3_000;
+
     /** A stream with its table. */
     record Found(Table table, TableStream stream) {
         StreamArn arn() {
             return new StreamArn(table.name(), stream.label());
+        }
+
+        boolean isEnabling() {
+            return stream.status() == TableStream.Status.ENABLING;
         }
 
         String captureName() {
@@ -69,6 +76,16 @@ record StreamLookup(Tables tables, Groups groups, String region, StreamRetention
     /** Like {@link #find}, but with the latest catalogue, which also has the latest group splits. */
     CompletionStage<Found> findLatest(Call call, StreamArn arn) {
         return tables.latest().thenCompose(latest -> find(call, arn));
+    }
+
+    /** Completes when all groups capture the stream's changes, or after a few seconds. */
+    CompletionStage<?> awaitEnabled(Found found) {
+        return tables.latestWhen(
+                catalogue -> {
+                    Found now = in(catalogue, found.arn());
+                    return now == null || !now.isEnabling();
+                },
+                ENABLING_MAX_MILLIS);
     }
 
     /** The shards that may still have records, in ID order, according to this node's layout. */

@@ -7,12 +7,15 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.PoolTime;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.TaskFailureLog;
 import dev.tepui.storage.task.Worker;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -38,13 +42,25 @@ public final class JobScheduler implements Worker {
      * The scheduler's dependencies.
      *
      * @param leads whether this node leads a group
+     * @param needsSplit whether a group should be split, which running jobs prevent
      */
     public record Parts(
             Groups groups,
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
             PoolTime poolTime,
-            BackgroundRunner runner) {}
+            BackgroundRunner runner,
+            BooleanSupplier needsSplit) {
+        /** The dependencies in a pool whose groups are never split. */
+        public Parts(
+                Groups groups,
+                Supplier<Catalogue> catalogue,
+                IntPredicate leads,
+                PoolTime poolTime,
+                BackgroundRunner runner) {
+            this(groups, catalogue, leads, poolTime, runner, () -> false);
+        }
+    }
 
     private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
     private static final long PERIOD_MILLIS = 250;
@@ -67,7 +83,7 @@ public final class JobScheduler implements Worker {
     }
 
     /** A task in progress. */
-    private record Running(Thread thread, Lane lane) {}
+    private record Running(Thread thread, Lane lane, Account account) {}
 
     /**
      * The backoff of a task that has failed repeatedly since {@code sinceMillis}; it waits until {@code untilMillis}.
@@ -83,6 +99,11 @@ public final class JobScheduler implements Worker {
     private final Map<Task, Running> running = new ConcurrentHashMap<>();
     private final Map<Task, Backoff> pauses = new ConcurrentHashMap<>();
     private final Map<Task, String> waiting = new ConcurrentHashMap<>();
+
+    /** When each account last had a task started, as a value of {@link #starts}. Guarded by this. */
+    private final Map<Account, Long> startedAt = new HashMap<>();
+
+    private long starts;
 
     /**
      * Creates the scheduler; {@link #start} starts it. Jobs of a kind that is missing from {@code works} are ignored.
@@ -141,7 +162,11 @@ public final class JobScheduler implements Worker {
         }
         long now = parts.runner().nowMillis();
         Set<String> queued = new HashSet<>();
-        for (Task task : wanted) {
+        startedAt.keySet().removeIf(account -> !catalogue.tenants().isActive(account));
+        // Accounts take turns.
+        Comparator<Task> byTurn = Comparator.comparing(
+                task -> startedAt.getOrDefault(catalogue.jobs().get(task.job()).account(), 0L));
+        for (Task task : wanted.stream().sorted(byTurn).toList()) {
             Job job = catalogue.jobs().get(task.job());
             Backoff pause = pauses.get(task);
             if (running.containsKey(task) || pause != null && pause.untilMillis() > now) {
@@ -185,7 +210,11 @@ public final class JobScheduler implements Worker {
     /** The tasks of a stopped job are short, and a cancellation must not wait for other jobs. */
     private boolean hasRoom(Job job, Task task) {
         Lane lane = laneOf(job, task);
-        boolean mustWait = job.work().runsPartsInTurn() && runsPartOf(job);
+        // A task is never preempted, so a tenant always leaves room for another account.
+        boolean hasItsShare = job.account().isTenant()
+                && running.values().stream()
+                        .anyMatch(run -> run.lane() == lane && run.account().equals(job.account()));
+        boolean mustWait = hasItsShare || job.work().runsPartsInTurn() && runsPartOf(job);
         return job.stopReason() != null
                 || !mustWait
                         && running.values().stream()
@@ -215,7 +244,8 @@ public final class JobScheduler implements Worker {
 
     private void begin(Job job, Task task) {
         Thread thread = parts.runner().start("job-" + job.id() + "-" + task.part(), () -> run(job, task));
-        running.put(task, new Running(thread, laneOf(job, task)));
+        running.put(task, new Running(thread, laneOf(job, task), job.account()));
+        startedAt.put(job.account(), ++starts);
     }
 
     private void run(Job job, Task task) {
@@ -281,6 +311,16 @@ public final class JobScheduler implements Worker {
         }
         Backoff next = nextPause(task);
         long failingMillis = parts.runner().nowMillis() - next.sinceMillis();
+        if (failure instanceof Groups.QuotaExceededException) {
+            return RetryPolicy.endsWaitForQuota(
+                            failingMillis, parts.needsSplit().getAsBoolean())
+                    ? new JobFailedException(
+                            Job.Failure.QUOTA_EXCEEDED,
+                            "The job has waited an hour for the storage quota, and was aborted because it kept the pool from"
+                                    + " growing. Start it again when the namespace has room",
+                            failure)
+                    : null;
+        }
         return RetryPolicy.isExhausted(next.failures(), failingMillis, TaskFailureLog.isExpected(failure))
                 ? new JobFailedException(
                         "RetriesExhausted",
@@ -331,6 +371,9 @@ public final class JobScheduler implements Worker {
     private static String code(RuntimeException failure) {
         if (failure instanceof ObjectStoreException store) {
             return store.kind().name();
+        }
+        if (failure instanceof Groups.QuotaExceededException) {
+            return Job.Failure.QUOTA_EXCEEDED;
         }
         return TaskFailureLog.isExpected(failure) ? "ServiceUnavailable" : "InternalServerError";
     }

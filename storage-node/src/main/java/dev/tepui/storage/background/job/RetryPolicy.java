@@ -33,6 +33,11 @@ public final class RetryPolicy {
         return failingMillis >= OUTAGE_MAX_MILLIS || !isExpected && failures >= UNEXPECTED_FAILURES_MAX;
     }
 
+    /** A job waits for its tenant's storage quota without a limit, unless the other tenants need a split. */
+    static boolean endsWaitForQuota(long waitingMillis, boolean needsSplit) {
+        return needsSplit && waitingMillis >= OUTAGE_MAX_MILLIS;
+    }
+
     /** The failure of a job whose part keeps killing members; null if no part does. */
     static Job.Failure crashLoop(Job job) {
         Map<Integer, Long> crashes =

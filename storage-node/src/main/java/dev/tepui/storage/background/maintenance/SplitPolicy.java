@@ -34,7 +34,7 @@ public final class SplitPolicy {
      * Returns the next split needed to spread the hashes evenly over the cells in use; empty if none is needed or
      * possible now.
      */
-    static Optional<PlannedSplit> forCells(Placement placement, GroupLoads loads) {
+    public static Optional<PlannedSplit> forCells(Placement placement, GroupLoads loads) {
         if (!isQuiet(placement) || roomForGroups(placement) <= 0) {
             return Optional.empty();
         }

@@ -146,6 +146,11 @@ public final class ItemLoader<T> {
 
     /** Returns the pause before the response's items are retried. */
     private long settle(Response<T> response) {
+        if (response.failure() != null
+                && Stages.unwrap(response.failure()) instanceof Groups.QuotaExceededException exceeded) {
+            // Only a person can end this wait, so the caller must not hold its resources meanwhile.
+            throw exceeded;
+        }
         List<T> left = response.failure() == null ? response.result().get() : response.items();
         pending.addAll(left);
         if (left.size() < response.items().size()) {

@@ -148,13 +148,26 @@ final class ReadHandler {
             case Read.GetMigrationCheckpoint wanted ->
                 new MigrationTransition(new CatalogueRecords(shard.group())).checkpoint(wanted, view::get);
             case Read.GetInventory() -> Inventory.of(ownership, view);
-            case Read.GetStatistics(var table) -> {
-                TableStatistics statistics = TableStatistics.of(view, shard.group(), table);
-                yield statistics.dropped()
-                        ? new ReadReply.NoSuchTable()
-                        : new ReadReply.StatisticsAre(statistics.items(), statistics.bytes());
-            }
+            case Read.GetStatistics(var table) -> statistics(table, view, 0);
+            case Read.GetChargedBytes(var table) -> statistics(table, view, retainedBytes(table, view));
         };
+    }
+
+    private ReadReply statistics(int table, ReadView view, long moreBytes) {
+        TableStatistics statistics = TableStatistics.of(view, shard.group(), table);
+        return statistics.dropped()
+                ? new ReadReply.NoSuchTable()
+                : new ReadReply.StatisticsAre(statistics.items(), statistics.bytes() + moreBytes);
+    }
+
+    private long retainedBytes(int table, ReadView view) {
+        Position after = changeLog.captures(view, table).retainedForClients();
+        return after == null
+                ? 0
+                : view.storedBytes(
+                        Family.CHANGES,
+                        StoreLayout.changesAfter(shard.group(), table, after),
+                        StoreLayout.changesEnd(shard.group(), table));
     }
 
     private ReadReply.UsedToken claim(Transaction.Token token, ReadView view) {

@@ -76,7 +76,9 @@ final class Transition {
             return new Applied(writes, clients.reply(before, known, index));
         }
         Reply reply = perform(request, step);
-        if (known.isNew() && clients.reachesClient(reply)) {
+        if (known.isNew()
+                && clients.reachesClient(reply)
+                && !(reply instanceof Reply.Rejected && request.attempt().retriesRejection())) {
             clients.remember(step, request, reply);
         } else if (isWorthKeeping(request.command(), reply)) {
             history.remember(writes, request, reply, index);

@@ -15,4 +15,15 @@ public interface ReadView {
      * {@code ascending}, otherwise descending from the greatest key below {@code to}. The caller closes it.
      */
     Cursor scan(Family family, byte[] from, byte[] to, boolean ascending);
+
+    /** The bytes that the records of a range occupy. A store may estimate those in its files, to avoid reading them. */
+    default long storedBytes(Family family, byte[] from, byte[] to) {
+        long bytes = 0;
+        try (Cursor cursor = scan(family, from, to, true)) {
+            while (cursor.next()) {
+                bytes += cursor.key().length + cursor.value().length;
+            }
+        }
+        return bytes;
+    }
 }

@@ -87,6 +87,9 @@ public record Job(
 
     /** An error, with a machine-readable code and a human-readable message. */
     public record Failure(String code, String message) {
+        /** The code with which a job waits for its tenant's storage quota. */
+        public static final String QUOTA_EXCEEDED = "StorageQuotaExceeded";
+
         /** The code of a job that needs a missing or corrupted object of an archive. */
         public static final String DAMAGED_ARCHIVE = "DamagedArchive";
     }

@@ -40,6 +40,20 @@ public record Tenants(SortedMap<String, Tenant> byAccount) {
                 .orElse(Account.OWNER);
     }
 
+    /**
+     * A tenant's table as {@code namespace/table}, for metrics and logs; empty unless the stored name is a tenant's.
+     */
+    public Optional<String> displayName(String table) {
+        // Another account can have the name of a deleted namespace.
+        return find(Account.of(table))
+                .map(tenant -> switch (tenant.state()) {
+                    case ACTIVE, SUSPENDED -> tenant.namespace();
+                    case RETIRED, RECOVERED ->
+                        tenant.namespace() + "." + tenant.account().id();
+                })
+                .map(namespace -> namespace + "/" + Account.localName(table));
+    }
+
     /** Why members must not contact these {@link Destinations} for an account; null if they may. */
     public String obstacleToContact(Account account, List<String> destinations) {
         if (!isActive(account)) {

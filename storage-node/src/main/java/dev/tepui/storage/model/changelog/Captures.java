@@ -25,6 +25,20 @@ public record Captures(long version, Position trimmed, List<Capture> all) {
                 .orElse(null);
     }
 
+    /**
+     * The position after which a stream or a sink keeps the changes; null if none does. The pool, not the table's
+     * owner, is responsible for the backlog of other consumers.
+     */
+    public Position retainedForClients() {
+        if (all.stream().anyMatch(capture -> capture.progress() == null)) {
+            return trimmed;
+        }
+        List<Capture> sinks = all.stream()
+                .filter(capture -> capture.name().startsWith(Capture.SINK_PREFIX))
+                .toList();
+        return new Captures(version, trimmed, sinks).undelivered();
+    }
+
     /** The item images that must currently be recorded for a change, or null if no capture is open. */
     public Images images() {
         return all.stream().filter(Capture::isOpen).map(Capture::images).reduce(null, Images::union);

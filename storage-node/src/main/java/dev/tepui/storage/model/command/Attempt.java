@@ -3,6 +3,8 @@ package dev.tepui.storage.model.command;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.UUID;
 
 /**
@@ -12,8 +14,22 @@ import java.util.UUID;
  * @param request the request's name, which is the same in all attempts
  * @param number different in each attempt; not negative
  * @param fence makes the catalogue reject the attempt once a later one has begun; null for writes of items
+ * @param retriesRejection whether a rejection applies only to this attempt, so that the next one runs again. It needs a
+ *     fence, which keeps a delayed attempt from succeeding after the client has seen the rejection
  */
-public record Attempt(UUID request, int number, Fence fence) {
+public record Attempt(UUID request, int number, Fence fence, boolean retriesRejection) {
+    /** An attempt whose reply all later attempts receive. */
+    public Attempt(UUID request, int number, Fence fence) {
+        this(request, number, fence, false);
+    }
+
+    /** The attempt as a pool of that version sends it to a group. */
+    public static Attempt toSend(Attempt attemptOrNull, PoolVersion version) {
+        return fenceOf(attemptOrNull) != null && version.supports(PoolFeature.RETRIED_REJECTIONS)
+                ? new Attempt(attemptOrNull.request, attemptOrNull.number, attemptOrNull.fence, true)
+                : attemptOrNull;
+    }
+
     /** An attempt without a fence. */
     public Attempt(UUID request, int number) {
         this(request, number, null);
@@ -48,7 +64,8 @@ public record Attempt(UUID request, int number, Fence fence) {
     }
 
     void put(BinaryWriter out) {
-        CommandKind kind = fence == null ? CommandKind.ATTEMPT : CommandKind.FENCED_ATTEMPT;
+        CommandKind fenced = retriesRejection ? CommandKind.RETRYING_ATTEMPT : CommandKind.FENCED_ATTEMPT;
+        CommandKind kind = fence == null ? CommandKind.ATTEMPT : fenced;
         kind.put(out)
                 .putLong(request.getMostSignificantBits())
                 .putLong(request.getLeastSignificantBits())
@@ -62,12 +79,13 @@ public record Attempt(UUID request, int number, Fence fence) {
 
     /** Null when {@code kind} is that of a command. */
     static Attempt get(CommandKind kind, BinaryReader in) {
-        if (kind != CommandKind.ATTEMPT && kind != CommandKind.FENCED_ATTEMPT) {
+        if (kind != CommandKind.ATTEMPT && kind != CommandKind.FENCED_ATTEMPT && kind != CommandKind.RETRYING_ATTEMPT) {
             return null;
         }
         return new Attempt(
                 new UUID(in.getLong(), in.getLong()),
                 CommandCodec.getCount(in),
-                kind == CommandKind.ATTEMPT ? null : new Fence(new UUID(in.getLong(), in.getLong()), in.getVarint()));
+                kind == CommandKind.ATTEMPT ? null : new Fence(new UUID(in.getLong(), in.getLong()), in.getVarint()),
+                kind == CommandKind.RETRYING_ATTEMPT);
     }
 }

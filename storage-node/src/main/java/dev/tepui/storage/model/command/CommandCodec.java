@@ -170,7 +170,7 @@ public final class CommandCodec {
                     RAISE_VERSION -> PoolCommandCodec.get(kind, in);
             case HOLD_SNAPSHOT -> new Command.HoldSnapshot();
             case RECORD_COMPARISON -> new Command.RecordComparison(ComparisonCodec.getState(in));
-            case ATTEMPT, FENCED_ATTEMPT -> throw kind.unexpected("command");
+            case ATTEMPT, FENCED_ATTEMPT, RETRYING_ATTEMPT -> throw kind.unexpected("command");
         };
     }
 

@@ -118,6 +118,8 @@ enum CommandKind {
     PUT_TENANT(144),
     KEEP_TENANTS(145),
     REMOVE_TENANT(146),
+    /** As {@link #FENCED_ATTEMPT}, for an attempt whose rejection is not remembered. */
+    RETRYING_ATTEMPT(150),
     REOPEN_TABLE(168),
     FINISH_RECOVERY(169);
 

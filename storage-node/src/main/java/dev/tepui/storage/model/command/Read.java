@@ -96,6 +96,12 @@ public sealed interface Read {
     /** Reads the number and size of a table's items in this group. */
     record GetStatistics(int table) implements Read {}
 
+    /**
+     * Like {@link GetStatistics}, but the size includes the changes that the table's streams and sinks retain on the
+     * replica's disk. From pool version 15.
+     */
+    record GetChargedBytes(int table) implements Read {}
+
     /** The table numbers and splits that a group knows: {@code ReadReply.InventoryIs}. From pool version 10. */
     record GetInventory() implements Read {}
 

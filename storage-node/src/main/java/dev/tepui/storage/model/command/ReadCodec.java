@@ -53,6 +53,8 @@ public final class ReadCodec {
                 ChangeCodec.putPosition(ReadKind.GET_CHANGES.put(out).putInt(table), after);
                 out.putVarint(maxChanges).putVarint(maxBytes);
             }
+            case Read.GetChargedBytes(var table) ->
+                ReadKind.GET_CHARGED_BYTES.put(out).putInt(table);
             case Read.GetCaptures(var table) -> ReadKind.GET_CAPTURES.put(out).putInt(table);
             case Read.GetExpired(var table, var fromSeconds, var nowSeconds, var maxItems) ->
                 ReadKind.GET_EXPIRED
@@ -109,6 +111,7 @@ public final class ReadCodec {
             case GET_CHANGES ->
                 new Read.GetChanges(
                         in.getInt(), ChangeCodec.getPosition(in), CommandCodec.getCount(in), CommandCodec.getCount(in));
+            case GET_CHARGED_BYTES -> new Read.GetChargedBytes(in.getInt());
             case GET_CAPTURES -> new Read.GetCaptures(in.getInt());
             case GET_EXPIRED ->
                 new Read.GetExpired(in.getInt(), in.getVarint(), in.getVarint(), CommandCodec.getCount(in));

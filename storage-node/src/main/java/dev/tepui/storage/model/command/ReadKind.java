@@ -35,7 +35,8 @@ enum ReadKind {
     SEARCH_VECTORS(110),
     GET_MIGRATION_CHECKPOINT(130),
     GET_MIGRATION_STATE(131),
-    GET_MARKED_ITEMS(132);
+    GET_MARKED_ITEMS(132),
+    GET_CHARGED_BYTES(150);
 
     private static final CodeTable<ReadKind> CODES = CodeTable.of(ReadKind.class, kind -> kind.code);
 

@@ -4,7 +4,7 @@ package dev.tepui.storage.model.identity;
  * A permission that a Kubernetes role can grant, and the table to which it applies.
  *
  * @param table the table's stored name, whether or not it exists. All tables of the owner are null, and those of a
- *     tenant are its qualified empty name
+ *     tenant are its qualified empty name. For a permission on a ServiceAccount, it is the name of that role
  */
 public record Grant(Permission right, String table) {
     /** The permission on all current and future tables of an account. */

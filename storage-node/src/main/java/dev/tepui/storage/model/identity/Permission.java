@@ -17,7 +17,11 @@ public enum Permission {
     CREATE_BACKUP("create", "backups", ""),
     GET_BACKUP("get", "backups", ""),
     LIST_BACKUPS("list", "backups", ""),
-    DELETE_BACKUP("delete", "backups", "");
+    DELETE_BACKUP("delete", "backups", ""),
+    /** Start a session with the role of another ServiceAccount. */
+    ASSUME_ROLE("assume", "serviceaccounts", ""),
+    /** Pass session tags when assuming that role. */
+    TAG_SESSION("tag-session", "serviceaccounts", "");
 
     private final String verb;
     private final String resource;
@@ -39,7 +43,7 @@ public enum Permission {
         return verb;
     }
 
-    /** The resource in a role's rule, of the API group {@code tepui.dev}. */
+    /** The resource in a role's rule. Tables and backups are in the API group {@code tepui.dev}. */
     public String resource() {
         return resource;
     }

@@ -5,6 +5,9 @@ package dev.tepui.storage.model.identity;
  * operation requires one.
  */
 public sealed interface Principal {
+    /** The access key IDs of read-only sessions begin with this. The session's token authenticates the ID. */
+    String READ_ONLY_KEY = "ASIAREADONLY";
+
     /** The account in which the principal acts. */
     Account account();
 
@@ -13,6 +16,11 @@ public sealed interface Principal {
 
     /** The id of the key that signed the request, or null. It is not secret. */
     String accessKeyId();
+
+    /** Whether the credentials allow no change, whatever the principal's permissions are. */
+    default boolean isReadOnly() {
+        return accessKeyId() != null && accessKeyId().startsWith(READ_ONLY_KEY);
+    }
 
     /**
      * An unauthenticated client. Its requests are served only if the pool allows unauthenticated access.
@@ -55,10 +63,28 @@ public sealed interface Principal {
      *
      * @param session the client's name for the session; free text, for display only and never for authorization
      * @param sessionPolicy the IAM policy that limits the session, as JSON; null if there is none
+     * @param chain null unless the session was started with AssumeRole
      */
     record ServiceAccount(
-            Account account, String namespace, String name, String session, String accessKeyId, String sessionPolicy)
+            Account account,
+            String namespace,
+            String name,
+            String session,
+            String accessKeyId,
+            String sessionPolicy,
+            RoleChain chain)
             implements Principal {
+        /** A ServiceAccount that acts with its own role. */
+        public ServiceAccount(
+                Account account,
+                String namespace,
+                String name,
+                String session,
+                String accessKeyId,
+                String sessionPolicy) {
+            this(account, namespace, name, session, accessKeyId, sessionPolicy, null);
+        }
+
         /** A ServiceAccount in the owner's account. */
         public ServiceAccount(String namespace, String name, String session, String accessKeyId, String sessionPolicy) {
             this(Account.OWNER, namespace, name, session, accessKeyId, sessionPolicy);
@@ -66,7 +92,7 @@ public sealed interface Principal {
 
         /** The same ServiceAccount in another account. */
         public ServiceAccount in(Account other) {
-            return new ServiceAccount(other, namespace, name, session, accessKeyId, sessionPolicy);
+            return new ServiceAccount(other, namespace, name, session, accessKeyId, sessionPolicy, chain);
         }
 
         /** The ServiceAccount's Kubernetes user name. */
@@ -85,9 +111,10 @@ public sealed interface Principal {
         }
 
         /**
-         * The separator is a dot, because AWS drops a role's path in a session ARN and namespace names contain no dot.
+         * The name of the role. The separator is a dot, because AWS drops a role's path in a session ARN and namespace
+         * names contain no dot.
          */
-        private String role() {
+        public String role() {
             return namespace + "." + name;
         }
     }

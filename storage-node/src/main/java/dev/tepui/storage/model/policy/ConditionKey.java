@@ -34,6 +34,8 @@ public enum ConditionKey {
     NAMESPACE("aws:PrincipalTag/kubernetes-namespace", false),
     /** The name of the caller's ServiceAccount, as in the corresponding EKS tag. */
     SERVICE_ACCOUNT("aws:PrincipalTag/kubernetes-service-account", false),
+    /** The value of a session tag. The tag key follows the slash. */
+    PRINCIPAL_TAG("aws:PrincipalTag/", false),
     /** The caller's role, a colon, and the session name. */
     USER_ID("aws:userid", false),
     /** The caller's role. */
@@ -80,6 +82,11 @@ public enum ConditionKey {
     /** Whether it tests the tags of the table or of the request. */
     boolean isOfTags() {
         return this == RESOURCE_TAG || this == REQUEST_TAG || this == TAG_KEYS;
+    }
+
+    /** Whether a principal's tag with this key is reserved for the tags that Tepui derives from Kubernetes. */
+    public static boolean isDerivedTag(String tagKey) {
+        return tagKey.toLowerCase(Locale.ROOT).startsWith("kubernetes-");
     }
 
     /** Whether the key is multivalued. */

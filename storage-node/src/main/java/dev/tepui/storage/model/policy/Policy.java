@@ -6,17 +6,20 @@ import dev.tepui.storage.model.policy.Principals.Reach;
 import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** A parsed IAM policy. Immutable; evaluation is pure. */
 public final class Policy {
     private final List<Statement> statements;
+    private final Set<ConditionKey> usedKeys;
     private final boolean testsTags;
     private final String laterAction;
 
     /** {@code laterAction} is one of its actions that earlier releases reject, or null. */
-    Policy(List<Statement> statements, boolean testsTags, String laterAction) {
+    Policy(List<Statement> statements, Set<ConditionKey> usedKeys, String laterAction) {
         this.statements = List.copyOf(statements);
-        this.testsTags = testsTags;
+        this.usedKeys = usedKeys;
+        this.testsTags = usedKeys.stream().anyMatch(ConditionKey::isOfTags);
         this.laterAction = laterAction;
     }
 
@@ -46,7 +49,9 @@ public final class Policy {
 
     /** Whether every member of a pool with that version can parse the policy. One that cannot denies all requests. */
     public boolean isSupportedBy(int poolVersion) {
-        return PoolFeature.EXTENDED_POLICIES.isIn(poolVersion) || (!testsTags && laterAction == null);
+        return usedKeys.contains(ConditionKey.PRINCIPAL_TAG)
+                ? PoolFeature.ROLE_SESSIONS.isIn(poolVersion)
+                : PoolFeature.EXTENDED_POLICIES.isIn(poolVersion) || (!testsTags && laterAction == null);
     }
 
     /**
@@ -56,7 +61,8 @@ public final class Policy {
      */
     public Policy requireSupport(int poolVersion) {
         if (!isSupportedBy(poolVersion)) {
-            throw new PolicyException((testsTags ? "tag conditions become" : "the action " + laterAction + " becomes")
+            boolean isForTags = testsTags || usedKeys.contains(ConditionKey.PRINCIPAL_TAG);
+            throw new PolicyException((isForTags ? "tag conditions become" : "the action " + laterAction + " becomes")
                     + " available when all members of the pool have been upgraded");
         }
         return this;

@@ -51,7 +51,7 @@ final class PolicyReader {
         for (int i = 0; i < all.size(); i++) {
             statements.add(statement(all.get(i), "Statement[" + i + "]", names));
         }
-        return new Policy(statements, usedKeys.stream().anyMatch(ConditionKey::isOfTags), laterAction);
+        return new Policy(statements, usedKeys, laterAction);
     }
 
     private Statement statement(Object value, String place, Set<String> names) {

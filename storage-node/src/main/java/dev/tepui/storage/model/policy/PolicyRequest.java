@@ -23,7 +23,7 @@ public record PolicyRequest(Principal principal, String action, String resource,
         /** The values of a key; null when the request has none. */
         List<String> values(ConditionKey key);
 
-        /** All tags behind {@link ConditionKey#RESOURCE_TAG} or {@link ConditionKey#REQUEST_TAG}; never null. */
+        /** All tags behind a key that takes a tag key, such as {@link ConditionKey#RESOURCE_TAG}; never null. */
         default List<Tag> tags(ConditionKey key) {
             return List.of();
         }

@@ -76,7 +76,13 @@ public enum PoolFeature {
     /** One member is the preferred leader of all groups of its cell. */
     LEADERS_TOGETHER(14),
     MEMBER_CHANGES(14, "Zones and members can change"),
-    TENANTS(14, "The pool can be shared");
+    TENANTS(14, "The pool can be shared"),
+    /** AssumeRole, read-only sessions, and policies that test session tags. */
+    ROLE_SESSIONS(15, "AssumeRole and read-only sessions become available"),
+    /** The changes that streams and sinks retain count towards a tenant's storage quota. */
+    CHARGED_CHANGES(15),
+    /** The retry of a control-plane request runs again if the catalogue has rejected an earlier attempt. */
+    RETRIED_REJECTIONS(15);
 
     private final int since;
     private final String promise;

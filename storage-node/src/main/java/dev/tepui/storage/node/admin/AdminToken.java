@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.admin;
 
+import dev.tepui.admin.MetricsKey;
 import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.node.mounted.MountedFiles;
 import dev.tepui.storage.pool.placement.Scheduler;
@@ -54,6 +55,13 @@ public final class AdminToken implements Supplier<String> {
     @Override
     public String get() {
         return file == null ? "" : file.get().text();
+    }
+
+    /** Whether a scrape with this {@link MetricsKey}, which may be null, may see the metrics of tenants. */
+    public boolean acceptsMetricsKey(String key) {
+        String token = get();
+        return token.isEmpty()
+                || key != null && MessageDigest.isEqual(Digests.sha256(key), Digests.sha256(MetricsKey.of(token)));
     }
 
     /** Whether an Authorization header (may be null) carries the token. The comparison takes constant time. */

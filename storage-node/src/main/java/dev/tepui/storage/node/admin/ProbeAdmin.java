@@ -18,7 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Serves the kubelet's probes and the Prometheus metrics, which need no token.
+ * Serves the kubelet's probes and the Prometheus metrics, which need no token. Only a scrape with the metrics key gets
+ * the series of tenants.
  *
  * @param scrapes collects the metrics, which may block
  * @param readiness whether the node is ready in every respect
@@ -33,14 +34,15 @@ public record ProbeAdmin(
         CollectorRegistry metrics,
         Supplier<Tenants> tenants) {
     /** Adds its routes. */
-    public void register(AdminRoutes routes) {
+    public void register(AdminRoutes routes, AdminToken token) {
         routes.addNodeRoute("GET /live", request -> probe("live", failures.get()));
         routes.addNodeRoute(
                 "GET /ready",
                 request -> probe("ready", service.of(readiness.get()).reasons()));
         routes.addNodeRoute("GET /metrics", request -> {
             service.recordRequest(0);
-            return CompletableFuture.supplyAsync(this::scrape, scrapes);
+            boolean seesTenants = token.acceptsMetricsKey(request.queryParameter("key"));
+            return CompletableFuture.supplyAsync(() -> scrape(seesTenants), scrapes);
         });
     }
 
@@ -51,10 +53,10 @@ public record ProbeAdmin(
                         : AdminResponse.text(503, "text/plain", String.join("\n", problems) + "\n"));
     }
 
-    private AdminResponse scrape() {
+    private AdminResponse scrape(boolean seesTenants) {
         StringWriter text = new StringWriter();
         List<Collector.MetricFamilySamples> families = Collections.list(metrics.metricFamilySamples());
-        families.replaceAll(new TenantLabels(tenants.get())::present);
+        families.replaceAll(seesTenants ? new TenantLabels(tenants.get())::present : TenantLabels::withoutTenants);
         try {
             TextFormat.write004(text, Collections.enumeration(families));
         } catch (IOException impossible) {

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -24,6 +25,7 @@ import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PoolTime;
+import dev.tepui.storage.pool.protection.TenantSizes;
 import dev.tepui.storage.pool.region.ReplicaErrors;
 import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
@@ -70,10 +72,13 @@ public final class TableStates {
 
     private final Parts parts;
     private final Groups groups;
+    private final TenantSizes sizes;
 
     public TableStates(Parts parts) {
         this.parts = parts;
         this.groups = parts.groups();
+        this.sizes = new TenantSizes(
+                parts.catalogue(), groups, () -> parts.poolTime().timestampMillis());
     }
 
     /** The states in the order of the tables. */
@@ -127,7 +132,9 @@ public final class TableStates {
         CompletableFuture<List<TableState.Replica>> replicas =
                 all(consumers.replicas().all(), replica -> ReplicaStates.of(groups, table, replica));
 
-        return CompletableFuture.allOf(statistics, global, vector, expiry, sinks, backups, migration, replicas)
+        CompletableFuture<TableState.Tenant> tenant =
+                tenant(table.account(), known).toCompletableFuture();
+        return CompletableFuture.allOf(statistics, global, vector, expiry, sinks, backups, migration, tenant, replicas)
                 .thenApply(done -> new TableState(
                         table.name(),
                         table.id(),
@@ -153,7 +160,18 @@ public final class TableStates {
                         restores.inPlace(arn),
                         PolicyStatus.of(table, rejectionOrNull, known.poolVersion()),
                         migration.resultNow(),
+                        tenant.resultNow(),
                         replicas.resultNow()));
+    }
+
+    private CompletionStage<TableState.Tenant> tenant(Account account, Catalogue known) {
+        return account.isTenant()
+                ? sizes.recent(account)
+                        .thenApply(size -> new TableState.Tenant(
+                                TenantAdmin.describe(known.tenants().limitsOf(account)),
+                                known.tablesOf(account).size(),
+                                size.bytes()))
+                : CompletableFuture.completedFuture(null);
     }
 
     private static TableState.ScaledUnits scaledUnits(ScalableTarget target) {

@@ -84,14 +84,17 @@ public record TenantAdmin(Tables tables, Groups groups, boolean hasObjectStore) 
         return AdminResponse.json(200, new TenantEntry.Registry(accounts));
     }
 
+    static TenantEntry.Limits describe(Tenant.Limits limits) {
+        return new TenantEntry.Limits(limits.tables(), limits.bytes(), limits.reads(), limits.writes());
+    }
+
     private static TenantEntry describe(Tenant tenant) {
-        Tenant.Limits limits = tenant.limits();
         return new TenantEntry(
                 tenant.account().id(),
                 tenant.namespace(),
                 tenant.uid(),
                 TenantEntry.State.valueOf(tenant.state().name()),
-                new TenantEntry.Limits(limits.tables(), limits.bytes(), limits.reads(), limits.writes()),
+                describe(tenant.limits()),
                 tenant.destinations().patterns());
     }
 

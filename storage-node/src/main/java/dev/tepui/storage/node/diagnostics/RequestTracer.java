@@ -21,9 +21,11 @@ import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,14 +41,15 @@ public final class RequestTracer implements Consumer<CompletedRequest>, AutoClos
     private static final java.util.logging.Logger SDK_LOG = java.util.logging.Logger.getLogger("io.opentelemetry");
 
     /** The last valid header wins. */
-    private static final TextMapPropagator PROPAGATOR =
-            TextMapPropagator.composite(AwsXrayPropagator.getInstance(), W3CTraceContextPropagator.getInstance());
+    private static final List<TextMapPropagator> PROPAGATORS =
+            List.of(AwsXrayPropagator.getInstance(), W3CTraceContextPropagator.getInstance());
 
     private static final TextMapGetter<CompletedRequest> HEADERS = new TextMapGetter<>() {
         @Override
-        @SuppressWarnings("deprecation")
         public Iterable<String> keys(CompletedRequest request) {
-            return PROPAGATOR.fields();
+            return PROPAGATORS.stream()
+                    .flatMap(propagator -> propagator.fields().stream())
+                    .toList();
         }
 
         @Override
@@ -85,7 +88,28 @@ public final class RequestTracer implements Consumer<CompletedRequest>, AutoClos
 
     @Override
     public void accept(CompletedRequest request) {
-        Context client = PROPAGATOR.extract(Context.root(), request, HEADERS);
+        try {
+            trace(request);
+        } catch (RuntimeException failure) {
+            // The request has been executed, so its response must not change.
+            SDK_LOG.log(Level.WARNING, "cannot create spans", failure);
+        }
+    }
+
+    private static Context parentOf(CompletedRequest request) {
+        Context parent = Context.root();
+        for (TextMapPropagator propagator : PROPAGATORS) {
+            try {
+                parent = propagator.extract(parent, request, HEADERS);
+            } catch (RuntimeException malformed) {
+                LOG.debug("ignoring a malformed trace header requestId={}", request.requestId(), malformed);
+            }
+        }
+        return parent;
+    }
+
+    private void trace(CompletedRequest request) {
+        Context client = parentOf(request);
         if (!Span.fromContext(client).getSpanContext().isSampled()) {
             return;
         }
@@ -138,13 +162,19 @@ public final class RequestTracer implements Consumer<CompletedRequest>, AutoClos
         provider.shutdown().join(1, TimeUnit.SECONDS);
     }
 
-    /** Passes the SDK's messages, which it limits itself, to the member's log. */
-    private static final class SdkLogHandler extends Handler {
+    /** Passes one of the SDK's messages per minute to the member's log, on one line. */
+    static final class SdkLogHandler extends Handler {
+        private Instant quietUntil = Instant.MIN;
+
         @Override
-        public void publish(LogRecord event) {
-            LOG.warn(
-                    "cannot export spans; check spec.otlpEndpoint and the collector reason={}",
-                    event.getThrown() == null ? event.getMessage() : FailureText.of(event.getThrown()));
+        public synchronized void publish(LogRecord event) {
+            if (!event.getInstant().isBefore(quietUntil)) {
+                quietUntil = event.getInstant().plus(Duration.ofMinutes(1));
+                String reason = event.getThrown() == null ? event.getMessage() : FailureText.of(event.getThrown());
+                LOG.warn(
+                        "cannot export spans; check spec.otlpEndpoint and the collector reason={}",
+                        String.valueOf(reason).replaceAll("[\\s\\p{Cntrl}]+", " "));
+            }
         }
 
         @Override

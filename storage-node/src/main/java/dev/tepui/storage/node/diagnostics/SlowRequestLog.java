@@ -1,6 +1,7 @@
 package dev.tepui.storage.node.diagnostics;
 
 import dev.tepui.storage.api.request.CompletedRequest;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Phase;
@@ -11,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,10 +32,12 @@ public final class SlowRequestLog implements Consumer<CompletedRequest> {
 
     private final long thresholdNanos;
     private final Machine machine;
+    private final Supplier<Tenants> tenants;
     private final SlowRequestSampler sampler = new SlowRequestSampler();
 
     /** A threshold of 0 disables the log. */
-    public SlowRequestLog(long thresholdMillis, Machine machine) {
+    public SlowRequestLog(long thresholdMillis, Machine machine, Supplier<Tenants> tenants) {
+        this.tenants = tenants;
         thresholdNanos = thresholdMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(thresholdMillis);
         this.machine = machine;
     }
@@ -49,7 +54,11 @@ public final class SlowRequestLog implements Consumer<CompletedRequest> {
     private String describe(CompletedRequest request, long nanos) {
         Timeline time = request.timeline();
         Map<String, Object> facts = new LinkedHashMap<>();
-        facts.put("table", request.table());
+        facts.put(
+                "table",
+                Optional.ofNullable(request.table())
+                        .flatMap(tenants.get()::displayName)
+                        .orElse(request.table()));
         facts.put("operation", request.operation());
         facts.put("result", request.result());
         facts.put("totalMillis", millis(nanos));

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
@@ -23,6 +24,12 @@ final class KeyServiceHttpClient implements AutoCloseable {
     static final Duration CONNECT = Duration.ofSeconds(5);
     static final Duration RESPONSE = Duration.ofSeconds(10);
     private static final int REASON_MAX_LENGTH = 300;
+
+    /** A Vault standby does not have a new token yet. Another login would start that wait again. */
+    private static final int NOT_REPLICATED = 412;
+
+    private static final int RETRIES_MAX = 5;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
     /**
      * A request to a key service.
@@ -85,14 +92,10 @@ final class KeyServiceHttpClient implements AutoCloseable {
 
     private JsonObject respond(Request question) {
         HttpRequest request = request(question);
-        HttpResponse<byte[]> response;
-        try {
-            response = client.send(request, BodyHandlers.ofByteArray());
-        } catch (IOException unreachable) {
-            throw new PoolKeyException(service + " cannot be reached: " + FailureText.of(unreachable), true);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new PoolKeyException("the request to " + service + " was interrupted", true);
+        HttpResponse<byte[]> response = send(request);
+        for (int retries = 0; response.statusCode() == NOT_REPLICATED && retries < RETRIES_MAX; retries++) {
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos() << retries);
+            response = send(request);
         }
         JsonObject body = json(response.body());
         int status = response.statusCode();
@@ -100,6 +103,17 @@ final class KeyServiceHttpClient implements AutoCloseable {
             return body;
         }
         throw rejection(service, question.what(), status, body == null ? null : reason.apply(body));
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest request) {
+        try {
+            return client.send(request, BodyHandlers.ofByteArray());
+        } catch (IOException unreachable) {
+            throw new PoolKeyException(service + " cannot be reached: " + FailureText.of(unreachable), true);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new PoolKeyException("the request to " + service + " was interrupted", true);
+        }
     }
 
     /** The failure for an error response of a key service. */
@@ -132,7 +146,11 @@ final class KeyServiceHttpClient implements AutoCloseable {
 
     /** Whether the failure is transient, so that a retry may succeed. AWS reports throttling in the error text. */
     private static boolean isTransient(int status, String reported) {
-        return status >= 500 || status == 429 || status == 408 || reported.contains("ThrottlingException");
+        return status >= 500
+                || status == 429
+                || status == 408
+                || status == NOT_REPLICATED
+                || reported.contains("ThrottlingException");
     }
 
     private static JsonObject json(byte[] body) {

@@ -132,6 +132,18 @@ public enum Metric {
             "Item reads and writes that were rejected because a transaction had locked the item. A batch"
                     + " or transaction can count several times.",
             "table"),
+    TENANT_QUOTA(
+            "tepui_tenant_quota",
+            "A quota of a tenant of a shared pool, on the catalogue's leader. The resource is tables, storage_bytes,"
+                    + " read_units or write_units. Units are per second. Absent without that quota.",
+            "tenant",
+            "resource"),
+    TENANT_USAGE(
+            "tepui_tenant_usage",
+            "What counts towards a tenant's quotas of tables and storage_bytes, on the catalogue's leader. The size"
+                    + " can be one scrape old.",
+            "tenant",
+            "resource"),
     HOTTEST_KEY_SHARE(
             "tepui_hottest_key_share",
             "Share of the most accessed partition key, from 0 to 1, in the capacity units that this member has"

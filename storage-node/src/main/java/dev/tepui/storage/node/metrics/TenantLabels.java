@@ -1,6 +1,5 @@
 package dev.tepui.storage.node.metrics;
 
-import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Account;
 import io.prometheus.client.Collector.MetricFamilySamples;
@@ -11,6 +10,15 @@ import java.util.Optional;
 
 /** Presents the stored names of tenants' tables as {@code namespace/table} in the label {@code table}. Pure. */
 public record TenantLabels(Tenants tenants) {
+    /** Omits every series that names a tenant or one of its tables. */
+    public static MetricFamilySamples withoutTenants(MetricFamilySamples family) {
+        List<Sample> samples = family.samples.stream()
+                .filter(sample -> !sample.labelNames.contains("tenant"))
+                .toList();
+        return new TenantLabels(Tenants.NONE)
+                .present(new MetricFamilySamples(family.name, family.unit, family.type, family.help, samples));
+    }
+
     /** Omits the series of accounts that have been removed. */
     public MetricFamilySamples present(MetricFamilySamples family) {
         return new MetricFamilySamples(
@@ -30,19 +38,10 @@ public record TenantLabels(Tenants tenants) {
         if (Account.OWNER.owns(table)) {
             return Optional.of(sample);
         }
-        return tenants.find(Account.of(table)).map(tenant -> {
+        return tenants.displayName(table).map(name -> {
             List<String> values = new ArrayList<>(sample.labelValues);
-            values.set(label, name(tenant) + "/" + Account.localName(table));
+            values.set(label, name);
             return new Sample(sample.name, sample.labelNames, values, sample.value);
         });
-    }
-
-    /** Another account can have the name of a deleted namespace. */
-    private static String name(Tenant tenant) {
-        return switch (tenant.state()) {
-            case ACTIVE, SUSPENDED -> tenant.namespace();
-            case RETIRED, RECOVERED ->
-                tenant.namespace() + "." + tenant.account().id();
-        };
     }
 }

@@ -133,8 +133,8 @@ public interface Groups {
     /** The write would add data, and its tenant has reached its storage quota. Nothing was done. */
     final class QuotaExceededException extends StorageFullException {
         public QuotaExceededException() {
-            super("The namespace has reached its storage quota; nothing was changed. Delete items, or ask the pool's"
-                    + " owner to raise the quota");
+            super("The namespace has reached its storage quota; nothing was changed. Delete items or tables, wait for"
+                    + " stream records to expire, or ask the pool's owner to raise the quota");
         }
     }
 

@@ -114,7 +114,8 @@ public final class Router implements Groups {
     }
 
     CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull, Timeline time) {
-        Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attemptOrNull, time));
+        Attempt attempt = Attempt.toSend(attemptOrNull, poolVersion());
+        Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attempt, time));
         return command instanceof Command.ChangeIndex change
                 ? backlog.submitIndexChange(group, change, write)
                 : write.get();

@@ -10,6 +10,7 @@ import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -22,7 +23,7 @@ public final class ProtectedGroups implements Groups {
     private final Groups groups;
     private final IntPredicate tooLow;
     private final Predicate<Command> tooManyVectors;
-    private final IntPredicate isOverQuota;
+    private final StorageQuotas quotas;
 
     /**
      * Wraps the groups.
@@ -32,8 +33,8 @@ public final class ProtectedGroups implements Groups {
      * @param isOverQuota whether a table must not grow, see {@link StorageQuotas}
      */
     public ProtectedGroups(
-            Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, IntPredicate isOverQuota) {
-        this.isOverQuota = isOverQuota;
+            Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, StorageQuotas quotas) {
+        this.quotas = quotas;
         this.groups = groups;
         this.tooLow = tooLow;
         this.tooManyVectors = tooManyVectors;
@@ -49,13 +50,26 @@ public final class ProtectedGroups implements Groups {
         if (tooLow.test(group) && addsData(command, table -> true)) {
             return CompletableFuture.failedFuture(new StorageFullException());
         }
-        if (addsData(command, isOverQuota)) {
-            return CompletableFuture.failedFuture(new QuotaExceededException());
-        }
+
         if (tooManyVectors.test(command)) {
             return CompletableFuture.failedFuture(new VectorMemoryFullException());
         }
-        return groups.write(group, command, attemptOrNull);
+        CompletionStage<Boolean> isExceeded = exceedsQuota(command);
+        return isExceeded == null
+                ? groups.write(group, command, attemptOrNull)
+                : isExceeded.thenCompose(exceeded -> exceeded
+                        ? CompletableFuture.failedFuture(new QuotaExceededException())
+                        : groups.write(group, command, attemptOrNull));
+    }
+
+    /** The verdict on the first of the command's tables that is not admitted at once; null if all are. */
+    private CompletionStage<Boolean> exceedsQuota(Command command) {
+        AtomicReference<CompletionStage<Boolean>> verdict = new AtomicReference<>();
+        addsData(command, table -> {
+            verdict.set(quotas.isExceeded(table, command instanceof Command.LoadItems));
+            return verdict.get() != null;
+        });
+        return verdict.get();
     }
 
     /** An update may shrink an item, but that is unknown here and not the usual case. */
@@ -105,6 +119,6 @@ public final class ProtectedGroups implements Groups {
 
     @Override
     public Groups timedBy(Timeline request) {
-        return new ProtectedGroups(groups.timedBy(request), tooLow, tooManyVectors, isOverQuota);
+        return new ProtectedGroups(groups.timedBy(request), tooLow, tooManyVectors, quotas);
     }
 }

@@ -1,91 +1,76 @@
 package dev.tepui.storage.pool.protection;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.command.Read;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.placement.Groups;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Reports whether the tenant of a table has reached its storage quota. A question about an outdated size starts another
- * measurement, so idle tenants cost nothing. Thread-safe and non-blocking.
+ * Decides whether a write exceeds the storage quota of its tenant. A write waits for a measurement only if an outdated
+ * size would reject it. Thread-safe and non-blocking.
+ *
+ * <p>The verification of a backup has a second quota of the same size, so that it never rejects an application's
+ * writes. A client's write to such a table counts against both, so that the second quota holds only restored data.
  */
-public final class StorageQuotas implements IntPredicate {
-    static final long VALID_MILLIS = 5_000;
+public final class StorageQuotas {
+    /** The most that one write can add: the largest item, and both of its images in a stream. */
+    private static final long WRITE_MAX_BYTES = 3 * 400 * 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StorageQuotas.class);
+    /** The age at which the size is measured again if the writes since then could have reached the quota. */
+    private static final long NEARLY_FULL_MILLIS = 100;
 
-    private static final class Size {
-        private final AtomicLong dueMillis = new AtomicLong(Long.MIN_VALUE);
-        private volatile long bytes;
-    }
+    /** The writes that this member has admitted since it first saw a size. */
+    private record Admitted(TenantSizes.Size since, AtomicLong writes) {}
 
     private final Supplier<Catalogue> catalogue;
     private final IntFunction<Account> accounts;
-    private final Groups groups;
-    private final LongSupplier nowMillis;
-    private final Map<Account, Size> sizes = new ConcurrentHashMap<>();
+    private final TenantSizes sizes;
+    private final Map<Account, Admitted> admitted = new ConcurrentHashMap<>();
 
-    public StorageQuotas(
-            Supplier<Catalogue> catalogue, IntFunction<Account> accounts, Groups groups, LongSupplier nowMillis) {
+    public StorageQuotas(Supplier<Catalogue> catalogue, IntFunction<Account> accounts, TenantSizes sizes) {
         this.catalogue = catalogue;
         this.accounts = accounts;
-        this.groups = groups;
-        this.nowMillis = nowMillis;
+        this.sizes = sizes;
     }
 
-    @Override
-    public boolean test(int table) {
+    /**
+     * Whether a write to a table must be rejected; null if it is admitted at once.
+     *
+     * @param isRestore whether the write loads the items of a backup
+     */
+    CompletionStage<Boolean> isExceeded(int table, boolean isRestore) {
         Account account = accounts.apply(table);
         long quota = catalogue.get().tenants().limitsOf(account).bytes();
         if (quota == 0) {
-            return false;
+            return null;
         }
-        Size size = sizes.computeIfAbsent(account, unknown -> new Size());
-        long due = size.dueMillis.get();
-        if (nowMillis.getAsLong() >= due && size.dueMillis.compareAndSet(due, Long.MAX_VALUE)) {
-            refresh(account, size);
+        TenantSizes.Size last = sizes.last(account);
+        long room = quota - charged(last, account, table, isRestore);
+        if (room <= 0) {
+            return sizes.recent(account).thenApply(size -> charged(size, account, table, isRestore) >= quota);
         }
-        return size.bytes >= quota;
+        long writes = admitted.compute(
+                        account,
+                        (same, before) -> before != null && before.since() == last
+                                ? before
+                                : new Admitted(last, new AtomicLong()))
+                .writes()
+                .incrementAndGet();
+        sizes.within(account, writes * WRITE_MAX_BYTES >= room ? NEARLY_FULL_MILLIS : TenantSizes.VALID_MILLIS);
+        return null;
     }
 
-    private void refresh(Account account, Size size) {
-        Catalogue known = catalogue.get();
-        sizes.keySet().removeIf(other -> known.tenants().find(other).isEmpty());
-        CompletionStage<Long> total = CompletableFuture.completedFuture(0L);
-        for (int number :
-                known.tablesOf(account).stream().flatMapToInt(Table::numbers).toArray()) {
-            total = total.thenCompose(before -> bytes(number).thenApply(bytes -> before + bytes));
+    private long charged(TenantSizes.Size size, Account account, int table, boolean isRestore) {
+        boolean isVerification = (size.verificationBytes() > 0 || isRestore)
+                && catalogue.get().tablesOf(account).stream()
+                        .anyMatch(other -> other.number() == table && TenantSizes.isVerification(other));
+        if (!isVerification) {
+            return size.bytes();
         }
-        total.whenComplete((bytes, failure) -> {
-            if (failure == null) {
-                size.bytes = bytes;
-            } else {
-                LOG.debug("cannot measure a tenant, so its last size applies account={}", account.id(), failure);
-            }
-            size.dueMillis.set(nowMillis.getAsLong() + VALID_MILLIS);
-        });
-    }
-
-    private CompletionStage<Long> bytes(int number) {
-        CompletionStage<Long> sum = CompletableFuture.completedFuture(0L);
-        for (int group = 0; group < groups.count(); group++) {
-            sum = sum.thenCombine(
-                    groups.read(group, new Read.GetStatistics(number), false),
-                    (bytes, reply) -> bytes + (reply instanceof ReadReply.StatisticsAre part ? part.sizeBytes() : 0));
-        }
-        return sum;
+        return isRestore ? size.verificationBytes() : size.bytes() + size.verificationBytes();
     }
 }

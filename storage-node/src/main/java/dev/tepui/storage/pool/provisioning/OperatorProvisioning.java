@@ -76,7 +76,7 @@ public final class OperatorProvisioning implements Provisioning {
         });
     }
 
-    /** The catalogue checks this too, but only after the operator has created the resource. */
+    /** The operator also counts the resources whose tables do not exist yet. The catalogue decides in the end. */
     private void checkQuota(Account account) {
         Catalogue catalogue = tables.current();
         catalogue
@@ -130,6 +130,9 @@ public final class OperatorProvisioning implements Provisioning {
         String name = table.name();
         return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), headers(name, table, attemptOrNull))
                 .thenCompose(response -> {
+                    if (hasNoResource(response)) {
+                        return new CatalogueProvisioning(tables, scheduler).update(table, change, attemptOrNull);
+                    }
                     if (response.status() / 100 != 2) {
                         throw response.status() == 404
                                 ? notFound(name)
@@ -185,6 +188,9 @@ public final class OperatorProvisioning implements Provisioning {
             }
             return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(name, table, attemptOrNull))
                     .thenCompose(response -> {
+                        if (hasNoResource(response)) {
+                            return new CatalogueProvisioning(tables, scheduler).delete(table, attemptOrNull);
+                        }
                         if (response.status() / 100 != 2) {
                             throw response.status() == 404
                                     ? notFound(name)
@@ -193,6 +199,11 @@ public final class OperatorProvisioning implements Provisioning {
                         return awaitVisible(name, isGoing, table).thenApply(ignored -> table);
                     });
         });
+    }
+
+    /** A retained table has no resource that could specify the change. */
+    private static boolean hasNoResource(Response response) {
+        return response.status() == 404 && "NoTableResource".equals(member(response.body(), "error"));
     }
 
     private String pathOf(String name) {
@@ -247,9 +258,13 @@ public final class OperatorProvisioning implements Provisioning {
         String message = message(response.body(), otherwise);
         return switch (response.status()) {
             case 409 ->
-                "ResourceInUse".equals(member(response.body(), "error"))
-                        ? new RejectedException(Kind.RESOURCE_IN_USE, message)
-                        : new RejectedException(Kind.VALIDATION, message);
+                new RejectedException(
+                        switch (String.valueOf(member(response.body(), "error"))) {
+                            case "ResourceInUse" -> Kind.RESOURCE_IN_USE;
+                            case "LimitExceeded" -> Kind.LIMIT_EXCEEDED;
+                            default -> Kind.VALIDATION;
+                        },
+                        message);
             case 412 -> new RejectedException(Kind.POLICY_NOT_FOUND, message);
             case 400, 403, 422 -> new RejectedException(Kind.VALIDATION, message);
             default ->

@@ -72,7 +72,7 @@ public final class TableDefinitionJson {
     }
 
     private static TableDefinition definition(Structure request, boolean isDeclaration) {
-        String name = TableName.ofNewTable(request);
+        String name = TableName.of(request);
         rejectUnsupported(request);
         BillingMode billingMode =
                 request.has("BillingMode") ? CapacityJson.billingMode(request) : BillingMode.PROVISIONED;

@@ -3,7 +3,6 @@ package dev.tepui.storage.wire.json;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import dev.tepui.storage.wire.shape.TableArn;
-import dev.tepui.storage.wire.shape.Validation;
 
 /** Reads the local name of a table from a name or an ARN. {@code AccountScope} turns it into the stored name. */
 public final class TableName {
@@ -12,16 +11,6 @@ public final class TableName {
     /** Resolves the request's TableName. */
     public static String of(Structure request) {
         return resolve(request.string("TableName"));
-    }
-
-    /** Returns the name of a table to be created. An ARN is rejected, because the table has none yet. */
-    static String ofNewTable(Structure request) {
-        String name = request.string("TableName");
-        if (TableArn.isArn(name)) {
-            throw ApiError.validation(Validation.ONE_ERROR + "Value '" + name
-                    + "' at 'tableName' failed to satisfy constraint: " + TableArn.CHARACTERS);
-        }
-        return name;
     }
 
     /** Resolves a name or ARN. An ARN that is not a table ARN is returned as a name, which matches no table. */

@@ -7,6 +7,7 @@ import dev.tepui.storage.wire.shape.Shape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Locale;
 
 /**
  * Reads the scalars of a request strictly by JSON type, and produces DynamoDB's error messages for a type mismatch. The
@@ -47,9 +48,9 @@ final class WireTypes {
             case VALUE_TRUE -> Boolean.TRUE;
             case VALUE_FALSE -> Boolean.FALSE;
             case VALUE_STRING ->
-                switch (parser.getText()) {
-                    case "true" -> Boolean.TRUE;
-                    case "false" -> Boolean.FALSE;
+                switch (parser.getText().toLowerCase(Locale.ROOT)) {
+                    case "true", "yes", "1" -> Boolean.TRUE;
+                    case "false", "no", "0" -> Boolean.FALSE;
                     default -> throw ApiError.serialization("Unexpected token received from parser");
                 };
             default -> throw scalarMismatch(parser.currentToken(), "Boolean");
@@ -87,7 +88,8 @@ final class WireTypes {
     }
 
     private static byte[] base64(String text) {
-        if (text.length() % 4 != 0) {
+        // The padding is optional.
+        if (text.length() % 4 == 1 || text.length() % 4 != 0 && text.indexOf('=') >= 0) {
             throw ApiError.serialization(
                     "Base64 encoded length is expected a multiple of 4 bytes but found: " + text.length());
         }

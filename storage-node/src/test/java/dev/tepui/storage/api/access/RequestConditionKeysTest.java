@@ -69,6 +69,7 @@ class RequestConditionKeysTest {
                 false);
 
         assertThat(EnumSet.range(ConditionKey.PRINCIPAL_ARN, ConditionKey.CURRENT_TIME).stream()
+                        .filter(key -> key != ConditionKey.PRINCIPAL_TAG)
                         .map(key -> key.text() + "=" + String.join(",", keys.values(key))))
                 .containsExactly(
                         "aws:PrincipalArn=arn:aws:iam::000000000000:role/shop.orders",

@@ -258,7 +258,13 @@ class PagingTest {
             Matcher last = LAST.matcher(page);
             start = last.find() ? ",\"ExclusiveStartKey\":" + last.group(1) : null;
             int scanned = Integer.parseInt(counts.group(2));
-            assertThat(limit > 0 && scanned == limit).as(page).isEqualTo(start != null);
+            // A full page of a Query has no last key if it ends on the bound of the key condition.
+            boolean mayEndOnBound = start == null
+                    && request.matches(".*\"p = :p AND [^\"]*(=|BETWEEN).*")
+                    && !request.contains("IndexName");
+            if (!mayEndOnBound) {
+                assertThat(limit > 0 && scanned == limit).as(page).isEqualTo(start != null);
+            }
         }
         return ids;
     }

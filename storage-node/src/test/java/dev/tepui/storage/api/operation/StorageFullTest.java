@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
@@ -13,6 +14,8 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.protection.ProtectedGroups;
+import dev.tepui.storage.pool.protection.StorageQuotas;
+import dev.tepui.storage.pool.protection.TenantSizes;
 import dev.tepui.storage.pool.protection.VectorWrites;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
@@ -50,7 +53,8 @@ class StorageFullTest {
             pool,
             group -> low,
             new VectorWrites(() -> true, () -> true, group -> lowMemory.test(group), pool::current, pool::groupOf),
-            table -> false);
+            new StorageQuotas(
+                    pool::current, table -> Account.OWNER, new TenantSizes(pool::current, pool, pool::nowMillis)));
     private final Operations operations =
             new Operations(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES), Map.of());
 

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.FakePoolTime;
+import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -35,6 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 @IntegrationTest
 class JobRetriesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** So many attempts take more than an hour. */
+    private static final int SPLIT_NEEDED_AFTER = 150;
 
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
@@ -65,6 +69,14 @@ class JobRetriesTest {
         assertThat(job().failure().code()).isEqualTo("RetriesExhausted");
         assertThat(job().failure().message()).contains("no route to the store");
         assertThat(attempts).hasValueGreaterThan(5);
+    }
+
+    @Test
+    void shouldWaitForAStorageQuotaUntilThePoolNeedsASplit() {
+        AtomicInteger attempts = runUntilFailed(new Groups.QuotaExceededException());
+
+        assertThat(attempts).hasValueGreaterThanOrEqualTo(SPLIT_NEEDED_AFTER);
+        assertThat(job().failure().code()).isEqualTo("StorageQuotaExceeded");
     }
 
     @Test
@@ -160,7 +172,8 @@ class JobRetriesTest {
                         pool::current,
                         group -> true,
                         FakePoolTime.of(pool::nowMillis),
-                        new BackgroundRunner(fast)),
+                        new BackgroundRunner(fast),
+                        () -> attempts.get() >= SPLIT_NEEDED_AFTER),
                 Map.of(Job.Import.class, (job, part) -> {
                     attempts.incrementAndGet();
                     throw failure;

@@ -91,6 +91,27 @@ class StoreContractTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("stores")
+    void shouldNotChargeARangeForTheLargeRecordsOfAnother(Opening opening) {
+        Random random = new Random(1);
+        byte[] value = new byte[30_000];
+        try (Store store = opening.open(directory)) {
+            for (int i = 1_000; i < 1_100; i++) {
+                random.nextBytes(value);
+                put(store, "large" + i, Base64.getEncoder().encodeToString(value));
+                put(store, "small" + i, "v");
+            }
+            for (int flushed = 0; flushed < 2; flushed++) {
+                assertThat(store.storedBytes(Family.ITEMS, "l".getBytes(UTF_8), "m".getBytes(UTF_8)))
+                        .isBetween(2_500_000L, 5_000_000L);
+                assertThat(store.storedBytes(Family.ITEMS, "s".getBytes(UTF_8), "t".getBytes(UTF_8)))
+                        .isLessThan(50_000);
+                store.flush();
+            }
+        }
+    }
+
     private static long bytes(Store store, String from, String to) {
         return store.approximateBytes(new Store.Range(Family.ITEMS, from.getBytes(UTF_8), to.getBytes(UTF_8)));
     }

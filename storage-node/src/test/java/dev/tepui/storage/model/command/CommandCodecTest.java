@@ -368,6 +368,7 @@ class CommandCodecTest {
                 new Read.GetRange(7, bytes(1, 2), bytes(1, 3), Read.Direction.BACKWARD, 100, 1 << 20));
         all.put("read-get-open-range", new Read.GetRange(7, bytes(), null, Read.Direction.FORWARD, 1, 1));
         all.put("read-get-statistics", new Read.GetStatistics(7));
+        all.put("read-get-charged-bytes", new Read.GetChargedBytes(7));
         all.put("read-get-changes", new Read.GetChanges(7, new Position(300, 2), 100, 1 << 20));
         all.put("read-get-captures", new Read.GetCaptures(7));
         all.put("read-get-expired", new Read.GetExpired(7, 1_763_999_970L, 1_764_000_000L, 25));

@@ -113,7 +113,7 @@ class AdminServerTest {
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);
         AdminRoutes routes = new AdminRoutes();
         new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry, () -> Tenants.NONE)
-                .register(routes);
+                .register(routes, new AdminToken(token, time));
         new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A fake key service that implements the parts of the Vault and AWS KMS protocols that a member needs, as documented.
@@ -33,6 +34,9 @@ public final class KeyServer implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile Fault fault;
     private volatile boolean isOfAnotherKey;
+
+    /** How many further decryptions find that the new token has not been replicated. */
+    final AtomicInteger staleReads = new AtomicInteger();
 
     /** Starts the server. */
     public KeyServer() throws IOException {
@@ -85,6 +89,8 @@ public final class KeyServer implements AutoCloseable {
         Fault given = fault;
         if (given != null) {
             respond(exchange, given.status(), given.body());
+        } else if (requests.getLast().contains("/decrypt/") && staleReads.getAndDecrement() > 0) {
+            respond(exchange, 412, "{\"errors\": [\"required index state not present\"]}");
         } else if (target == null) {
             respondAsVault(exchange, new JsonObject(Buffer.buffer(body)));
         } else {

@@ -70,6 +70,18 @@ class KeyServicesTest {
     }
 
     @Test
+    void shouldRetryWithTheSameTokenWhileVaultHasNotReplicatedIt() {
+        server.staleReads.set(2);
+
+        assertThat(vault("clusters/one/tepui").open("vault:v1:" + KeyServer.sealed(KEY)))
+                .isEqualTo(KEY);
+
+        assertThat(server.requests())
+                .filteredOn(path -> path.endsWith("/login"))
+                .hasSize(1);
+    }
+
+    @Test
     void shouldDecryptTheKeyWithKms() {
         assertThat(kms(KeyServer.SECRET).open(KeyServer.sealed(KEY))).isEqualTo(KEY);
         assertThat(server.requests()).containsExactly("TrentService.Decrypt");

@@ -59,6 +59,7 @@ final class IdleMember {
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),
                         new TableLimitMetrics(() -> catalogue),
+                        new TenantMetrics(() -> catalogue, () -> true, null),
                         new HotKeyMetrics(() -> catalogue, new KeyCounters(() -> catalogue, () -> 0)),
                         new RecoveryMetrics(new RecoveryMetrics.Sources(
                                 () -> catalogue, () -> 1, group -> true, replicas::read, FakePoolTime.of(() -> 0))),

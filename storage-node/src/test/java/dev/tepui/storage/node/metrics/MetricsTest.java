@@ -369,6 +369,7 @@ class MetricsTest {
         new RecoveryMetrics(new RecoveryMetrics.Sources(() -> nothing, () -> 1, group -> true, null, EPOCH))
                 .register(registry);
         new TableLimitMetrics(() -> nothing).register(registry);
+        new TenantMetrics(() -> nothing, () -> true, null).register(registry);
         new HotKeyMetrics(() -> nothing, null).register(registry);
         new ArchiveMetrics(registry).copied("t", 1);
         new AccessMetrics(registry).rejected(null, "GetItem", ApiError.unknownOperation(), true);

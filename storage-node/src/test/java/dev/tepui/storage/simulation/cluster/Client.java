@@ -74,6 +74,11 @@ public final class Client {
         return attempt(operation, json(request, arguments), null);
     }
 
+    /** Sends one attempt of a request. All attempts of the same request have the same invocation ID. */
+    public Response attempt(int number, String operation, String request) {
+        return attempt(operation, json(request), Invocation.of(operation, "attempt=" + number, null));
+    }
+
     /** Sends a request with the retries and the headers of an SDK. */
     public Response call(String operation, String request, Object... arguments) {
         String json = json(request, arguments);

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @IntegrationTest
 class SharedPoolTest {
     private static final String DENIED = "AccessDeniedException";
+    private static final String STREAM =
+            "'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'NEW_AND_OLD_IMAGES'}";
     private static final String NOT_ALLOWED = "has not allowed the destination";
 
     @TempDir
@@ -108,6 +111,132 @@ class SharedPoolTest {
             red.once("DeleteItem", "{'TableName': 'second', 'Key': {'pk': {'S': 'k'}}}")
                     .expecting();
             world.await("free space", () -> put(red, "orders", 1).isSuccess());
+        });
+    }
+
+    @Test
+    void shouldChargeAStreamToItsTenantAndAcceptTheFirstWriteAfterItsTableIsDeleted() {
+        run(() -> {
+            pool.register(RED.entry(new TenantEntry.Limits(0, 1_000_000, 0, 0), List.of()));
+            tables(red).create(new NewTable("streamed").with(STREAM));
+
+            long accepted = IntStream.range(0, 200)
+                    .peek(round -> world.loop().pause(10))
+                    .filter(round -> red.once(
+                                    "PutItem",
+                                    "{'TableName': 'streamed', 'Item': {'pk': {'S': 'k'}, 'v': {'S': '%d%s'}}}",
+                                    round,
+                                    "x".repeat(50_000))
+                            .isSuccess())
+                    .count();
+
+            assertThat(accepted).isBetween(9L, 60L);
+            world.await(
+                    "the usage",
+                    () -> tables(red).state("orders").at("/tenant/bytes").asLong() >= 1_000_000);
+            tables(red).delete("streamed");
+            world.loop().pause(20_000);
+            IntStream.range(0, 6).forEach(round -> put(red, "orders", 1).expecting());
+        });
+    }
+
+    @Test
+    void shouldNotChargeTheVerificationOfABackupToTheApplication() {
+        run(() -> {
+            pool.register(RED.entry(new TenantEntry.Limits(0, 500 << 10, 0, 0), List.of()));
+            put(red, "orders", 300).expecting();
+            Recovery recovery = new Recovery(world, red);
+
+            recovery.restore(recovery.backUp("orders"), "nightly-proof");
+
+            IntStream.range(0, 12)
+                    .peek(round -> world.loop().pause(1_000))
+                    .forEach(round -> put(red, "orders", 300).expecting());
+            world.await("the quota", () -> !put(red, "nightly-proof", 1).isSuccess());
+        });
+    }
+
+    @Test
+    void shouldServeANeighbourWhileATenantExhaustsEachOfItsLimits() {
+        run(() -> {
+            put(red, "orders", 100).expecting();
+            List<String> backups = IntStream.range(0, 4)
+                    .mapToObj(n -> new Recovery(world, red).backUp("orders"))
+                    .toList();
+            put(blue, "orders", 1).expecting();
+            String ofNeighbour = new Recovery(world, blue).backUp("orders");
+
+            pool.register(RED.entry(new TenantEntry.Limits(5, 50 << 10, 1, 1), List.of()));
+            world.await("the storage quota", () -> isRejectedByAllMembers("storage quota"));
+            serveNeighbour(ofNeighbour, "full");
+
+            for (int copy = 0; copy < 4; copy++) {
+                red.call(
+                                "RestoreTableFromBackup",
+                                "{'BackupArn': '%s', 'TargetTableName': 'copy%d'}",
+                                backups.get(copy),
+                                copy)
+                        .expecting();
+            }
+            world.await(
+                    "a waiting restore",
+                    () -> tables(red).state("copy0").toString().contains("storage quota"));
+            serveNeighbour(ofNeighbour, "restoring");
+
+            assertThat(red.once("CreateTable", "{" + new NewTable("sixth") + "}")
+                            .error())
+                    .isEqualTo("LimitExceededException");
+            world.await(
+                    "the read quota",
+                    () -> red.once("Scan", "{'TableName': 'orders'}").toString().contains("AccountLimitExceeded"));
+            serveNeighbour(ofNeighbour, "throttled");
+
+            pool.register(RED.entry());
+            tables(red).awaitActive("copy3");
+            assertThat(tables(red).scan("copy3")).hasSize(1);
+        });
+    }
+
+    private boolean isRejectedByAllMembers(String reason) {
+        return IntStream.range(0, 20)
+                .allMatch(round ->
+                        put(red, "orders", 100).toString().matches("(?s).*(" + reason + "|AccountLimitExceeded).*"));
+    }
+
+    /** The neighbour writes, creates a table and restores one, within two seconds of simulated time. */
+    private void serveNeighbour(String backup, String name) {
+        long started = world.loop().nowMicros();
+        put(blue, "orders", 1).expecting();
+        tables(blue).create("new-" + name);
+        new Recovery(world, blue).restore(backup, "restored-" + name);
+        assertThat(world.loop().nowMicros() - started).isLessThan(2_000_000);
+    }
+
+    @Test
+    void shouldRunTheRetryOfARequestThatTheCatalogueHasRejected() {
+        run(() -> {
+            pool.register(RED.entry(new TenantEntry.Limits(1, 0, 0, 0), List.of()));
+            String create = "{" + new NewTable("second") + "}";
+            assertThat(red.attempt(1, "CreateTable", create).error()).isEqualTo("LimitExceededException");
+
+            tables(red).delete("orders");
+
+            red.attempt(2, "CreateTable", create).expecting();
+            red.attempt(3, "CreateTable", create).expecting();
+        });
+    }
+
+    @Test
+    void shouldListOpenShardsAsSoonAsTheTableNamesItsStream() {
+        run(() -> {
+            String arn = red.call("UpdateTable", "{'TableName': 'orders', %s}", STREAM)
+                    .expecting()
+                    .text("/TableDescription/LatestStreamArn");
+
+            assertThat(red.once("DescribeStream", "{'StreamArn': '%s'}", arn)
+                            .body()
+                            .at("/StreamDescription/Shards"))
+                    .hasSize(2);
         });
     }
 
@@ -261,7 +390,9 @@ class SharedPoolTest {
                             .map(member ->
                                     member.admin("GET", "/metrics", "").body().asText())
                             .collect(Collectors.joining()))
-                    .contains("table=\"team-red/orders\"")
+                    .contains(
+                            "table=\"team-red/orders\"",
+                            "tepui_tenant_usage{tenant=\"team-red\",resource=\"tables\",} 1")
                     .doesNotContain("~");
         });
     }

@@ -126,9 +126,8 @@ class TableDefinitionJsonTest {
         assertThat(reject(table(H, HASH, ON_DEMAND).replace("orders", "a!")))
                 .hasMessageStartingWith("2 validation errors detected: Value 'a!' at 'tableName' failed to satisfy");
         assertThat(reject(table(H, HASH, ON_DEMAND)
-                        .replace("orders", "arn:aws:dynamodb:us-east-1:000000000000:table/orders")))
-                .hasMessageEndingWith("at 'tableName' failed to satisfy constraint: "
-                        + "Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+");
+                        .replace("orders", "arn:aws:dynamodb:us-east-1:000000000000:global-table/orders")))
+                .hasMessageContaining("Valid ARN format is");
     }
 
     private static String fill(String names) {

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.access.sts;
 
+import dev.tepui.storage.api.access.PrincipalCodec;
+import dev.tepui.storage.api.access.Roles;
 import dev.tepui.storage.api.access.Sessions;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
@@ -31,10 +33,13 @@ import javax.crypto.spec.SecretKeySpec;
  * secret:        base64 of  the first 30 bytes of HMAC(pool's key, "secret" · session token)
  * </pre>
  *
- * <p>Each token is encrypted with its own key, derived from its salt, so that no nonce is reused.
+ * <p>The session of version 1 is a ServiceAccount with its own role. Version 2 needs pool version 15, and has any
+ * {@linkplain PrincipalCodec principal} and the expiry time. Each token is encrypted with its own key, derived from its
+ * salt, so that no nonce is reused.
  */
 final class SessionCredentials implements Sessions {
-    private static final int VERSION = 1;
+    private static final int OF_WEB_IDENTITY = 1;
+    private static final int OF_ANY_PRINCIPAL = 2;
     private static final int SALT_BYTES = 16;
     private static final int HEAD_BYTES = 1 + Integer.BYTES + SALT_BYTES;
     private static final int TAG_BITS = 128;
@@ -45,7 +50,10 @@ final class SessionCredentials implements Sessions {
     private static final int OPEN_MAX = 4_096;
 
     private static final String ID_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final int ID_RANDOM_LETTERS = 16;
+    private static final int ID_CHARACTERS = 20;
+
+    /** The access key IDs of temporary credentials begin with this. */
+    static final String SESSION_KEY = "ASIA";
 
     /** The temporary credentials that a client receives. */
     record Credentials(String accessKeyId, String secret, String token, long expiresMillis) {
@@ -55,39 +63,69 @@ final class SessionCredentials implements Sessions {
         }
     }
 
-    private record Opened(byte[] key, Session session) {}
+    /** @param followsNamespace whether the session moves to its namespace's account when that becomes a tenant */
+    private record Opened(byte[] key, Session session, boolean followsNamespace) {}
 
     private final Supplier<AccessSettings> settings;
+    private final Roles roles;
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
 
-    SessionCredentials(Supplier<AccessSettings> settings) {
+    SessionCredentials(Supplier<AccessSettings> settings, Roles roles) {
+        this.roles = roles;
         this.settings = settings;
     }
 
-    /** Whether this member has a key to issue credentials with. */
-    boolean canBegin() {
-        return !settings.get().sessionKeys().isEmpty();
+    /** Throws {@link StsException} unless this member has a key to issue credentials with. */
+    void requireKey() {
+        if (settings.get().sessionKeys().isEmpty()) {
+            throw new StsException(
+                    StsException.Code.IDP_COMMUNICATION_ERROR,
+                    "This pool cannot issue session credentials yet. Please retry later");
+        }
     }
 
-    /** Issues new credentials. The session's principal gets their access key ID. */
-    Credentials begin(Principal.ServiceAccount who, long expiresMillis) {
-        SessionKey key = settings.get().sessionKeys().get(0);
-        String id = newId();
-        byte[] salt = new byte[SALT_BYTES];
-        random.nextBytes(salt);
-        byte[] head = new BinaryWriter(HEAD_BYTES)
-                .putByte(VERSION)
-                .putInt(key.number())
-                .putRaw(salt)
-                .toByteArray();
-        byte[] session = new BinaryWriter(256)
+    /**
+     * Issues credentials for a ServiceAccount's own role, which members of all releases accept.
+     *
+     * @param followsNamespace whether the client has left the choice of the account to the pool
+     */
+    Credentials begin(Principal.ServiceAccount who, long expiresMillis, boolean followsNamespace) {
+        String id = newId(SESSION_KEY);
+        BinaryWriter session = new BinaryWriter(256)
                 .putString(id)
                 .putString(who.account().qualify(who.namespace()))
                 .putString(who.name())
                 .putString(who.session())
                 .putLong(expiresMillis)
                 .putOptionalString(who.sessionPolicy())
+                // Earlier releases neither write nor read this.
+                .putBoolean(followsNamespace && !who.account().isTenant());
+        return seal(OF_WEB_IDENTITY, id, session.toByteArray(), expiresMillis);
+    }
+
+    /** Issues credentials for any principal, whose access key ID begins with the prefix. */
+    Credentials begin(Principal who, String keyPrefix, long expiresMillis) {
+        String id = newId(keyPrefix);
+        byte[] session = PrincipalCodec.put(new BinaryWriter(256), who, id)
+                .putLong(expiresMillis)
+                .toByteArray();
+        return seal(OF_ANY_PRINCIPAL, id, session, expiresMillis);
+    }
+
+    /** Issues credentials that identify no principal, for a pool that checks none. */
+    Credentials unverifiable(long expiresMillis) {
+        return new Credentials(newId(SESSION_KEY), newId(""), newId(""), expiresMillis);
+    }
+
+    private Credentials seal(int version, String id, byte[] session, long expiresMillis) {
+        SessionKey key = settings.get().sessionKeys().get(0);
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        byte[] head = new BinaryWriter(HEAD_BYTES)
+                .putByte(version)
+                .putInt(key.number())
+                .putRaw(salt)
                 .toByteArray();
         byte[] sealed = crypt(Cipher.ENCRYPT_MODE, key, head, session);
         String token = Base64.getEncoder()
@@ -98,9 +136,9 @@ final class SessionCredentials implements Sessions {
         return new Credentials(id, secretOf(key, token), token, expiresMillis);
     }
 
-    private String newId() {
-        StringBuilder id = new StringBuilder("ASIA");
-        for (int i = 0; i < ID_RANDOM_LETTERS; i++) {
+    private String newId(String prefix) {
+        StringBuilder id = new StringBuilder(prefix);
+        while (id.length() < ID_CHARACTERS) {
             id.append(ID_LETTERS.charAt(random.nextInt(ID_LETTERS.length())));
         }
         return id.toString();
@@ -119,7 +157,11 @@ final class SessionCredentials implements Sessions {
             }
             opened.put(token, known);
         }
-        return Optional.of(known.session())
+        Session current = known.session();
+        if (known.followsNamespace() && current.principal() instanceof Principal.ServiceAccount who) {
+            current = new Session(current.secret(), who.in(roles.accountOf(who.namespace())), current.expiresMillis());
+        }
+        return Optional.of(current)
                 .filter(session -> session.principal().accessKeyId().equals(accessKeyId));
     }
 
@@ -141,7 +183,8 @@ final class SessionCredentials implements Sessions {
         } catch (IllegalArgumentException notBase64) {
             return null;
         }
-        if (bytes.length <= HEAD_BYTES + TAG_BITS / Byte.SIZE || bytes[0] != VERSION) {
+        if (bytes.length <= HEAD_BYTES + TAG_BITS / Byte.SIZE
+                || bytes[0] != OF_WEB_IDENTITY && bytes[0] != OF_ANY_PRINCIPAL) {
             return null;
         }
         int number = new BinaryReader(bytes, 1).getInt();
@@ -150,7 +193,11 @@ final class SessionCredentials implements Sessions {
         for (SessionKey key : settings.get().sessionKeys()) {
             byte[] session = key.number() == number ? crypt(Cipher.DECRYPT_MODE, key, head, sealed) : null;
             if (session != null) {
-                return new Opened(key.key(), session(secretOf(key, token), new BinaryReader(session)));
+                BinaryReader in = new BinaryReader(session);
+                String secret = secretOf(key, token);
+                return bytes[0] == OF_WEB_IDENTITY
+                        ? new Opened(key.key(), session(secret, in), in.remaining() > 0 && in.getBoolean())
+                        : new Opened(key.key(), new Session(secret, PrincipalCodec.get(in), in.getLong()), false);
             }
         }
         return null;

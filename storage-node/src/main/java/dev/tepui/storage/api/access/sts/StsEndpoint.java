@@ -3,30 +3,37 @@ package dev.tepui.storage.api.access.sts;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.tepui.storage.api.access.CredentialEndpoint;
+import dev.tepui.storage.api.access.Roles;
 import dev.tepui.storage.api.access.Sessions;
 import dev.tepui.storage.api.access.sts.StsException.Code;
 import dev.tepui.storage.api.access.sts.TokenService.Login;
 import dev.tepui.storage.model.identity.AccessSettings;
-import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.provisioning.TokenReviews;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The STS-compatible endpoint at which SDKs exchange ServiceAccount tokens for temporary credentials. */
+/** The STS-compatible endpoint at which SDKs get temporary credentials. */
 public final class StsEndpoint implements CredentialEndpoint {
     /** The only API version that STS has ever had. */
     private static final String VERSION = "2011-06-15";
 
     private static final String BEARER = "Bearer ";
 
-    private static final String OK = "OK";
+    static final String OK = "OK";
+
+    /** Tepui's own action behind {@code kubectl tepui connect --read-only}. It responds in JSON. */
+    private static final String READ_ONLY = "GetReadOnlySession";
 
     private final TokenService service;
+    private final DerivedSessions derived;
     private final SessionCredentials credentials;
     private final TokenRevocations revocations;
 
@@ -34,18 +41,22 @@ public final class StsEndpoint implements CredentialEndpoint {
      * @param settings specifies the trusted issuers; may change
      * @param epochMillis the pool's clock
      * @param poolVersion determines which session policies all members can evaluate
-     * @param accounts returns the account of a namespace
      */
     public StsEndpoint(
             Supplier<AccessSettings> settings,
             TokenReviews reviews,
             LongSupplier epochMillis,
             PoolVersion poolVersion,
-            Function<String, Account> accounts) {
+            Roles roles) {
         this.revocations = new TokenRevocations(reviews, epochMillis);
-        this.credentials = new SessionCredentials(settings);
+        this.credentials = new SessionCredentials(settings, roles);
+        this.derived = new DerivedSessions(settings, credentials, roles, epochMillis, poolVersion);
         this.service = new TokenService(
-                new IdentityTokenVerifier(settings, epochMillis), credentials, epochMillis, poolVersion, accounts);
+                new IdentityTokenVerifier(settings, epochMillis),
+                credentials,
+                epochMillis,
+                poolVersion,
+                roles::accountOf);
     }
 
     /** Resolves the sessions issued by this member and by all others. */
@@ -54,12 +65,8 @@ public final class StsEndpoint implements CredentialEndpoint {
     }
 
     @Override
-    public CompletionStage<Response> respond(byte[] body, Supplier<Principal> signer, String requestId) {
-        Function<StsException, Response> rejection = rejected -> {
-            String code = rejected.code().wireName();
-            return new Response(
-                    rejected.code().status(), StsResponses.error(code, rejected.getMessage(), requestId), code, null);
-        };
+    public CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String requestId) {
+        Function<StsException, Response> rejection = rejected -> rejectionOf(rejected, null, requestId);
         try {
             StsForm form = StsForm.parse(body);
             String action = form.required("Action");
@@ -76,8 +83,16 @@ public final class StsEndpoint implements CredentialEndpoint {
                             new Response(200, StsResponses.login(login, requestId), OK, login.principal()),
                             rejection);
                 }
+                case "AssumeRole" -> {
+                    Caller caller = signer.get();
+                    yield completedFuture(form)
+                            .thenCompose(same -> derived.assumeRole(form, caller, requestId))
+                            .exceptionally(
+                                    failure -> rejectionOf(Stages.unwrap(failure), caller.principal(), requestId));
+                }
+                case READ_ONLY -> completedFuture(readOnly(signer));
                 case "GetCallerIdentity" -> {
-                    Principal principal = signer.get();
+                    Principal principal = signer.get().principal();
                     yield completedFuture(
                             new Response(200, StsResponses.identity(principal, requestId), OK, principal));
                 }
@@ -85,13 +100,40 @@ public final class StsEndpoint implements CredentialEndpoint {
                     throw new StsException(
                             Code.INVALID_ACTION, "Could not find operation " + action + " for version " + VERSION);
             };
-        } catch (StsException rejected) {
-            return completedFuture(rejection.apply(rejected));
-        } catch (ApiError rejected) {
-            String code = codeOf(rejected);
-            return completedFuture(
-                    new Response(403, StsResponses.error(code, rejected.getMessage(), requestId), code, null));
+        } catch (StsException | ApiError rejected) {
+            return completedFuture(rejectionOf(rejected, null, requestId));
         }
+    }
+
+    private Response readOnly(Supplier<Caller> signer) {
+        try {
+            return derived.readOnly(signer.get().principal());
+        } catch (StsException rejected) {
+            return containerRejection(rejected);
+        } catch (ApiError rejected) {
+            return containerRejection(new StsException(Code.ACCESS_DENIED, rejected.getMessage()));
+        }
+    }
+
+    /** An unauthenticated signer is omitted, so that the request counts as a failed login. */
+    private static Response rejectionOf(Throwable failure, Principal signerOrNull, String requestId) {
+        Principal signer = signerOrNull instanceof Principal.Anonymous ? null : signerOrNull;
+        return switch (failure) {
+            case StsException rejected ->
+                error(rejected.code().status(), rejected.code().wireName(), rejected, signer, requestId);
+            case ApiError rejected ->
+                error(
+                        rejected.type().isAccessError() ? 403 : rejected.type().status(),
+                        codeOf(rejected),
+                        rejected,
+                        signer,
+                        requestId);
+            default -> throw new CompletionException(failure);
+        };
+    }
+
+    private static Response error(int status, String code, Exception cause, Principal signer, String requestId) {
+        return new Response(status, StsResponses.error(code, cause.getMessage(), requestId), code, signer);
     }
 
     /** Sessions are stateless, so credentials that are never sent need no cleanup. */
@@ -114,6 +156,7 @@ public final class StsEndpoint implements CredentialEndpoint {
             case "MissingAuthenticationTokenException" -> "MissingAuthenticationToken";
             case "IncompleteSignatureException" -> "IncompleteSignature";
             case "ExpiredTokenException" -> "ExpiredToken";
+            case "AccessDeniedException" -> "AccessDenied";
             default -> rejected.type().shortName();
         };
     }

@@ -6,6 +6,7 @@ final class StsException extends RuntimeException {
     enum Code {
         INVALID_ACTION("InvalidAction", 400),
         VALIDATION_ERROR("ValidationError", 400),
+        INVALID_PARAMETER_VALUE("InvalidParameterValue", 400),
         /** The token is missing, malformed or untrusted. */
         INVALID_IDENTITY_TOKEN("InvalidIdentityToken", 400),
         EXPIRED_TOKEN("ExpiredTokenException", 400),

@@ -4,8 +4,10 @@ import dev.tepui.storage.api.access.sts.StsException.Code;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The parameters of a request to the token service. */
 final class StsForm {
@@ -57,6 +59,22 @@ final class StsForm {
                             + name.substring(1) + "' failed to satisfy constraint: Member must not be null");
         }
         return value;
+    }
+
+    /**
+     * The names of the parameters that consist of {@code LIST.member.N} and the suffix, in the order of the request.
+     */
+    List<String> members(String list, String suffix) {
+        Pattern member = Pattern.compile(list + "\\.member\\.\\d+" + Pattern.quote(suffix));
+        return parameters.keySet().stream().filter(member.asMatchPredicate()).toList();
+    }
+
+    /** The error for a parameter that violates a constraint of the API's model. */
+    static StsException violation(String parameter, String constraint) {
+        return new StsException(
+                Code.VALIDATION_ERROR,
+                "1 validation error detected: Value at '" + parameter + "' failed to satisfy constraint: Member must "
+                        + constraint);
     }
 
     long number(String name, long otherwise, long min, long max) {

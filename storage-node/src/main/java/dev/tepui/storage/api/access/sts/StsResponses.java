@@ -23,23 +23,30 @@ final class StsResponses {
     }
 
     static String login(Login login, String requestId) {
-        Principal.ServiceAccount who = login.principal();
-        Credentials credentials = login.credentials();
+
         return result("AssumeRoleWithWebIdentity", requestId, xml -> {
-            xml.begin("Credentials");
-            xml.text("AccessKeyId", credentials.accessKeyId());
-            xml.text("SecretAccessKey", credentials.secret());
-            xml.text("SessionToken", credentials.token());
-            xml.text("Expiration", expiration(credentials));
-            xml.end();
+            xml.session(login.credentials(), login.principal());
             xml.text("SubjectFromWebIdentityToken", login.bearer().subject());
             xml.text("Audience", login.bearer().audience());
             xml.text("Provider", login.bearer().issuer());
-            xml.begin("AssumedRoleUser");
-            xml.text("Arn", who.arn());
-            xml.text("AssumedRoleId", userId(who));
-            xml.end();
         });
+    }
+
+    static String assumedRole(Credentials credentials, Principal.ServiceAccount who, String requestId) {
+        return result("AssumeRole", requestId, xml -> xml.session(credentials, who));
+    }
+
+    private void session(Credentials credentials, Principal.ServiceAccount who) {
+        begin("Credentials");
+        text("AccessKeyId", credentials.accessKeyId());
+        text("SecretAccessKey", credentials.secret());
+        text("SessionToken", credentials.token());
+        text("Expiration", expiration(credentials));
+        end();
+        begin("AssumedRoleUser");
+        text("Arn", who.arn());
+        text("AssumedRoleId", userId(who));
+        end();
     }
 
     static String identity(Principal principal, String requestId) {
@@ -82,7 +89,7 @@ final class StsResponses {
 
     private static String userId(Principal principal) {
         return principal instanceof Principal.ServiceAccount account
-                ? account.namespace() + "." + account.name() + ":" + account.session()
+                ? account.role() + ":" + account.session()
                 : principal.account().id();
     }
 

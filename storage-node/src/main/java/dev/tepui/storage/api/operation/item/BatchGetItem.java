@@ -25,8 +25,10 @@ import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,7 +112,12 @@ public final class BatchGetItem implements Operation {
                                 call.cache().recordIncomplete();
                             }
                         }
-                        return out -> write(out, parts, capacity);
+                        Map<String, List<Part>> byTable = new LinkedHashMap<>();
+                        for (int i = 0; i < parts.size(); i++) {
+                            byTable.computeIfAbsent(call.scope().table(names.get(i)), first -> new ArrayList<>())
+                                    .add(parts.get(i));
+                        }
+                        return out -> write(out, byTable.values(), capacity);
                     });
         });
     }
@@ -195,15 +202,23 @@ public final class BatchGetItem implements Operation {
         return parts;
     }
 
-    private static void write(JsonOutput out, List<Part> parts, Capacity capacity) {
+    /** A table that the request names both by name and by ARN has one entry, under the first of these. */
+    private static void write(JsonOutput out, Collection<List<Part>> byTable, Capacity capacity) {
         out.beginObject().name("Responses").beginObject();
-        parts.forEach(part -> part.writeItems(out));
+        for (List<Part> parts : byTable) {
+            out.name(parts.getFirst().wanted.name()).beginArray();
+            parts.forEach(part -> part.writeItems(out));
+            out.endArray();
+        }
         out.endObject().name("UnprocessedKeys").beginObject();
-        parts.forEach(part -> part.writeUnprocessed(out));
+        byTable.forEach(parts -> parts.forEach(part -> part.writeUnprocessed(out)));
         out.endObject();
         if (capacity != Capacity.NONE) {
             out.name("ConsumedCapacity").beginArray();
-            parts.forEach(part -> capacity.writeElement(out, part.wanted.name(), part.units()));
+            byTable.forEach(parts -> capacity.writeElement(
+                    out,
+                    parts.getFirst().wanted.name(),
+                    parts.stream().map(Part::units).reduce(CapacityUnits::plus).orElseThrow()));
             out.endArray();
         }
         out.endObject();
@@ -237,9 +252,7 @@ public final class BatchGetItem implements Operation {
         }
 
         void writeItems(JsonOutput out) {
-            out.name(wanted.name()).beginArray();
             items.forEach(item -> wanted.options().write(out, item));
-            out.endArray();
         }
 
         /** Uses the request format, so that clients can resend it unchanged. */

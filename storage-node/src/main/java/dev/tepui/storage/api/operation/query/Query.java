@@ -69,7 +69,7 @@ public final class Query implements Operation {
                     () -> {
                         Bytes counted = index.countedKey(condition.partition());
                         table.admission().beginRead(call, index.capacityOf(), counted);
-                        // Without a sort key, a partition has at most one item, so nothing follows even at the limit.
+
                         return new PageReader(groups, call)
                                 .read(PageReader.PageSpec.of(
                                         wanted,
@@ -78,7 +78,10 @@ public final class Query implements Operation {
                                         forward ? Read.Direction.FORWARD : Read.Direction.BACKWARD))
                                 .thenApply(page -> {
                                     PageResponse response = PageResponse.of(
-                                            call, wanted, index, index.hasSingleItems() ? page.asLast() : page);
+                                            call,
+                                            wanted,
+                                            index,
+                                            endsOnBound(page, index, range, forward) ? page.asLast() : page);
                                     table.admission()
                                             .countAccess(
                                                     index.capacityOf(),
@@ -88,6 +91,15 @@ public final class Query implements Operation {
                                 });
                     });
         });
+    }
+
+    /** As in DynamoDB, a full page has no last key if the key condition admits no further key. */
+    private static boolean endsOnBound(PageReader.Page page, IndexAccess index, KeyCodec.Range range, boolean forward) {
+        if (page.lastKey() == null || index.kind() != IndexAccess.Kind.TABLE) {
+            return false;
+        }
+        Bytes last = index.codec().encode(page.lastKey()).position();
+        return index.hasSingleItems() || (forward ? range.afterKey(last) : range.before(last)).isEmpty();
     }
 
     private static KeyCodec.Range range(

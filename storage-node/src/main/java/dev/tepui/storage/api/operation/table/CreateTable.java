@@ -11,6 +11,8 @@ import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletionStage;
 
 /** CreateTable: declares a table, through the operator where there is one. */
@@ -38,7 +40,7 @@ public final class CreateTable implements Operation {
         return provisioning
                 .create(
                         definition.withName(call.account().qualify(definition.name())),
-                        call.body(),
+                        withName(call, definition.name()),
                         call.attempt("create"))
                 .thenApply(table -> {
                     call.table(table.name());
@@ -50,6 +52,16 @@ public final class CreateTable implements Operation {
                         out.endObject();
                     };
                 });
+    }
+
+    /** The request with the table's name instead of its ARN. */
+    private static byte[] withName(Call call, String name) {
+        return name.equals(call.request().string("TableName"))
+                ? call.body()
+                : new JsonObject(Buffer.buffer(call.body()))
+                        .put("TableName", name)
+                        .toBuffer()
+                        .getBytes();
     }
 
     private static void checkWarmThroughput(TableDefinition definition) {

@@ -15,11 +15,12 @@ public interface Bucket {
     /**
      * The rest of an object.
      *
-     * @param objectBytes the size of the object, if the part starts at its beginning
+     * @param objectBytes the size of the object, if the part starts at its beginning; null if the store does not report
+     *     it, as when it decompresses the object
      * @param version identifies the content of the object
      * @param abort ends the transfer without reading the rest
      */
-    record Part(InputStream content, long objectBytes, String version, Closeable abort) {}
+    record Part(InputStream content, Long objectBytes, String version, Closeable abort) {}
 
     /** One page of a listing, which may be empty even if another follows. {@code next} is null on the last. */
     record Page(List<Entry> entries, String next) {}

@@ -21,7 +21,7 @@ final class Download extends InputStream {
 
     private final Source source;
     private final String version;
-    private final long length;
+    private final Long length;
     private Bucket.Part part;
     private long position;
     private int breaks;
@@ -41,10 +41,13 @@ final class Download extends InputStream {
 
     @Override
     public int read(byte[] into, int offset, int wanted) {
-        while (position < length) {
+        while (length == null || position < length) {
             Exception broken = null;
             try {
                 int read = part.content().read(into, offset, wanted);
+                if (read < 0 && length == null) {
+                    return read;
+                }
                 if (read >= 0) {
                     position += read;
                     breaks = read > 0 ? 0 : breaks;
@@ -54,11 +57,12 @@ final class Download extends InputStream {
                 broken = failure;
             }
             close();
-            if (++breaks > BREAKS_MAX) {
+            // A store that transforms the content ignores a range.
+            if (++breaks > BREAKS_MAX || length == null && position > 0) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
-                        "object store: a download was interrupted after " + position + " of " + length
-                                + " bytes and could not be resumed",
+                        "object store: a download was interrupted after " + position
+                                + (length == null ? "" : " of " + length) + " bytes and could not be resumed",
                         broken);
             }
             part = source.from(position, version);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
@@ -46,7 +47,11 @@ record S3Bucket(S3Account account, String name) implements Bucket {
     @Override
     public Page list(String prefix, String pageOrNull) {
         ListObjectsV2Response page = account.client()
-                .listObjectsV2(list -> list.bucket(name).prefix(prefix).continuationToken(pageOrNull));
+                .listObjectsV2(list -> list.bucket(name)
+                        .prefix(prefix)
+                        .continuationToken(pageOrNull)
+                        // XML cannot represent every key. The SDK decodes the response.
+                        .encodingType(EncodingType.URL));
         return new Page(
                 page.contents().stream()
                         .map(object ->

@@ -4,6 +4,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.remote.Diagnosis;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.services.sts.model.StsException;
 
 /** Explains the error responses of S3. */
 final class S3Errors {
@@ -27,6 +28,11 @@ final class S3Errors {
         String code = response.awsErrorDetails() == null
                 ? ""
                 : String.valueOf(response.awsErrorDetails().errorCode());
+        if (response instanceof StsException && response.statusCode() < 500 && !response.isThrottlingException()) {
+            return new Diagnosis(
+                    Kind.CREDENTIALS,
+                    "STS issues no credentials for the members' ServiceAccount; check the trust policy of its IAM role");
+        }
         if (response.statusCode() == 507 || code.contains("Quota") || code.contains("StorageFull")) {
             return new Diagnosis(Kind.FULL, "the store is full; add capacity or raise the quota");
         }
@@ -43,6 +49,11 @@ final class S3Errors {
                     "XMinioParentIsObject" ->
                 new Diagnosis(Kind.REJECTED, "the store rejects the object name; choose another prefix");
             case "InvalidArgument", "InvalidRequest", "MethodNotAllowed", "EntityTooLarge" -> Diagnosis.REJECTED;
+            case "InvalidObjectState" ->
+                new Diagnosis(
+                        Kind.DENIED,
+                        "the object is in an archival storage class such as Glacier; restore it, and exclude the prefix"
+                                + " from lifecycle transitions");
             case "NoSuchKey" -> Diagnosis.NO_SUCH_OBJECT;
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
                 new Diagnosis(Kind.CREDENTIALS, "the store rejects the credentials; correct them in their Secret");

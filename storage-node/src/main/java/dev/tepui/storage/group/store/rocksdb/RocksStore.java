@@ -362,7 +362,17 @@ public final class RocksStore implements Store {
     }
 
     @Override
+    public long storedBytes(Family family, byte[] from, byte[] to) {
+        return approximateBytes(new Range(family, from, to), SizeApproximationFlag.INCLUDE_FILES)
+                + now.memtableBytes(family, from, to);
+    }
+
+    @Override
     public long approximateBytes(Range range) {
+        return approximateBytes(range, SizeApproximationFlag.INCLUDE_FILES, SizeApproximationFlag.INCLUDE_MEMTABLES);
+    }
+
+    private long approximateBytes(Range range, SizeApproximationFlag... parts) {
         if (Arrays.compareUnsigned(range.from(), range.to()) >= 0) {
             return 0;
         }
@@ -370,10 +380,7 @@ public final class RocksStore implements Store {
         try (Slice from = new Slice(range.from());
                 Slice to = new Slice(range.to())) {
             return database.getApproximateSizes(
-                            families.get(range.family()),
-                            List.of(new org.rocksdb.Range(from, to)),
-                            SizeApproximationFlag.INCLUDE_FILES,
-                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+                            families.get(range.family()), List.of(new org.rocksdb.Range(from, to)), parts)[0];
         } finally {
             gate.leave();
         }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
@@ -83,6 +84,18 @@ final class RocksView implements ReadView {
     @Override
     public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         return scan(family, new RocksCursor.Span(from, to, ascending), new ReadOptions());
+    }
+
+    /** The bytes of a range's records in the memtables. RocksDB's own estimate charges each the average size. */
+    long memtableBytes(Family family, byte[] from, byte[] to) {
+        long bytes = 0;
+        ReadOptions options = new ReadOptions().setReadTier(ReadTier.MEMTABLE_TIER);
+        try (Cursor cursor = scan(family, new RocksCursor.Span(from, to, true), options)) {
+            while (cursor.next()) {
+                bytes += cursor.key().length + cursor.value().length;
+            }
+        }
+        return bytes;
     }
 
     /** A scan with read-ahead that bypasses the block cache, for reading whole ranges. */

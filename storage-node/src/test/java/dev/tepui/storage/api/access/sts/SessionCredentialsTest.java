@@ -6,6 +6,7 @@ import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import java.util.Arrays;
 import java.util.List;
@@ -19,8 +20,31 @@ class SessionCredentialsTest {
             new Principal.ServiceAccount("shop", "orders", "web", null, "{\"Statement\":[]}");
 
     private AccessSettings settings = with(FIRST);
-    private final SessionCredentials node = new SessionCredentials(() -> settings);
-    private final SessionCredentials otherNode = new SessionCredentials(() -> settings);
+    private Account account = Account.OWNER;
+    private final SessionCredentials node = new SessionCredentials(() -> settings, namespace -> account);
+    private final SessionCredentials otherNode = new SessionCredentials(() -> settings, namespace -> account);
+
+    @Test
+    void shouldMoveASessionToTheAccountThatItsNamespaceGetsLaterUnlessTheClientHasChosenOne() {
+        Credentials following = node.begin(WHO, 5, true);
+        Credentials chosen = node.begin(WHO, 5, false);
+        Credentials ofEarlierTenant = node.begin(WHO.in(new Account("222222222222")), 5, true);
+        assertThat(accountOf(following)).isEqualTo(Account.OWNER);
+
+        account = new Account("111111111111");
+
+        assertThat(accountOf(following)).isEqualTo(account);
+        assertThat(accountOf(chosen)).isEqualTo(Account.OWNER);
+        assertThat(accountOf(ofEarlierTenant).id()).isEqualTo("222222222222");
+    }
+
+    private Account accountOf(Credentials credentials) {
+        return otherNode
+                .open(credentials.accessKeyId(), credentials.token())
+                .orElseThrow()
+                .principal()
+                .account();
+    }
 
     private static SessionKey key(int number) {
         byte[] key = new byte[32];
@@ -34,7 +58,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldBeValidOnEveryMember() {
-        Credentials credentials = node.begin(WHO, 5);
+        Credentials credentials = node.begin(WHO, 5, false);
 
         assertThat(otherNode.open(credentials.accessKeyId(), credentials.token()))
                 .hasValueSatisfying(session -> {
@@ -49,8 +73,8 @@ class SessionCredentialsTest {
 
     @Test
     void shouldBelongToOneKeyId() {
-        Credentials one = node.begin(WHO, 5);
-        Credentials other = node.begin(WHO, 5);
+        Credentials one = node.begin(WHO, 5, false);
+        Credentials other = node.begin(WHO, 5, false);
 
         assertThat(other.token()).isNotEqualTo(one.token());
         assertThat(otherNode.open(one.accessKeyId(), other.token())).isEmpty();
@@ -58,8 +82,8 @@ class SessionCredentialsTest {
 
     @Test
     void shouldRejectForgedTokens() {
-        String token = node.begin(WHO, 5).token();
-        String id = node.begin(WHO, 5).accessKeyId();
+        String token = node.begin(WHO, 5, false).token();
+        String id = node.begin(WHO, 5, false).accessKeyId();
 
         for (int i = 0; i < token.length() - 2; i += 7) {
             char changed = token.charAt(i) == 'A' ? 'B' : 'A';
@@ -73,7 +97,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldSurviveOneKeyRotation() {
-        Credentials credentials = node.begin(WHO, 5);
+        Credentials credentials = node.begin(WHO, 5, false);
 
         settings = with(SECOND, FIRST);
         assertThat(node.open(credentials.accessKeyId(), credentials.token())).isPresent();
@@ -83,7 +107,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldOmitSecretsFromToString() {
-        Credentials credentials = node.begin(WHO, 5);
+        Credentials credentials = node.begin(WHO, 5, false);
 
         assertThat(credentials.toString()).doesNotContain(credentials.secret()).doesNotContain(credentials.token());
         assertThat(node.open(credentials.accessKeyId(), credentials.token()).toString())

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -56,7 +57,10 @@ class StsEndpointTest {
     }
 
     private Response ask(String form) {
-        return requests.respond(form.getBytes(StandardCharsets.UTF_8), () -> new Principal.Root("AKIA"), "request-1")
+        return requests.respond(
+                        form.getBytes(StandardCharsets.UTF_8),
+                        () -> new Caller(new Principal.Root("AKIA"), null, null, true),
+                        "request-1")
                 .toCompletableFuture()
                 .resultNow();
     }
@@ -105,7 +109,7 @@ class StsEndpointTest {
     @Test
     void shouldExplainAnInvalidRequest() {
         String version = "&Version=2011-06-15";
-        assertRejected("Action=AssumeRole" + version, 400, "InvalidAction", "AssumeRole");
+        assertRejected("Action=GetSessionToken" + version, 400, "InvalidAction", "GetSessionToken");
         assertRejected("Action=GetCallerIdentity&Version=1", 400, "InvalidAction", "version 1");
         assertRejected("", 400, "ValidationError", "'action'");
         assertRejected("Action=AssumeRoleWithWebIdentity" + version, 400, "ValidationError", "'roleArn'");
@@ -158,7 +162,7 @@ class StsEndpointTest {
                 .resultNow();
 
         assertThat(rejected.status()).isEqualTo(403);
-        assertThat(rejected.body()).contains("<Code>AccessDeniedException</Code>");
+        assertThat(rejected.body()).contains("<Code>AccessDenied</Code>");
     }
 
     @Test

@@ -182,13 +182,15 @@ final class S3Server implements AutoCloseable {
                 .limit(PAGE + 1L)
                 .toList();
         boolean more = keys.size() > PAGE;
+        boolean encodes = "url".equals(query.get("encoding-type"));
         String contents = keys.stream()
                 .limit(PAGE)
-                .map(key -> "<Contents><Key>" + encoded(key) + "</Key><Size>" + bucket.get(key).length
+                .map(key -> "<Contents><Key>" + (encodes ? encoded(key) : key) + "</Key><Size>" + bucket.get(key).length
                         + "</Size><ETag>&quot;" + Integer.toHexString(Arrays.hashCode(bucket.get(key)))
                         + "&quot;</ETag></Contents>")
                 .collect(Collectors.joining());
-        String page = "<ListBucketResult><EncodingType>url</EncodingType><IsTruncated>" + more + "</IsTruncated>"
+        String page = "<ListBucketResult>" + (encodes ? "<EncodingType>url</EncodingType>" : "") + "<IsTruncated>"
+                + more + "</IsTruncated>"
                 + (more ? "<NextContinuationToken>" + encoded(keys.getLast()) + "</NextContinuationToken>" : "")
                 + contents + "</ListBucketResult>";
         respond(exchange, 200, page.getBytes(StandardCharsets.UTF_8));

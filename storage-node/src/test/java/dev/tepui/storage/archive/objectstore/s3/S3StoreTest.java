@@ -85,6 +85,51 @@ class S3StoreTest extends ObjectStoreContract {
         assertThat(server.bucket("backups").keySet()).containsExactly("shop/default-2/a", "shop/default/a");
     }
 
+    @Test
+    void shouldListAKeyThatXmlCannotRepresent() {
+        server.bucket("backups").put("shop/default/a\u0001 +b", text("x"));
+
+        assertThat(names(stores.ofPool(), "")).containsExactly("a\u0001 +b");
+    }
+
+    @Test
+    void shouldReadAnObjectWithoutAContentLength() throws IOException {
+        server.failWith(exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(text("decompressed"));
+            return true;
+        });
+
+        try (InputStream content = stores.ofPool().get("a")) {
+            assertThat(content).hasContent("decompressed");
+        }
+    }
+
+    @Test
+    void shouldNameAnArchivedObjectAsTheCause() {
+        server.failWith(exchange -> S3Server.reject(exchange, 403, "InvalidObjectState"));
+
+        assertFailure(Kind.DENIED, "Glacier", () -> stores.ofPool().get("a"));
+    }
+
+    @Test
+    void shouldNameADeniedWebIdentityAsTheCause() throws IOException {
+        Map<String, String> pod = Map.of(
+                "aws.webIdentityTokenFile",
+                Files.writeString(secret.resolve("token"), "token").toString(),
+                "aws.roleArn",
+                "arn:aws:iam::000000000000:role/backups",
+                "aws.endpointUrlSts",
+                server.endpoint().toString());
+        server.failWith(exchange -> S3Server.reject(exchange, 403, "AccessDenied"));
+        pod.forEach(System::setProperty);
+        try (ObjectStores ofRole = connectAsPod()) {
+            assertFailure(Kind.CREDENTIALS, "trust policy", () -> names(ofRole.ofPool(), ""));
+        } finally {
+            pod.keySet().forEach(System::clearProperty);
+        }
+    }
+
     /** Secrets are replaced while a node runs. */
     @Test
     void shouldReadChangedCredentials() throws IOException {

@@ -1,0 +1,181 @@
+package dev.tepui.e2e.scenario;
+
+import static dev.tepui.e2e.scenario.TenantNamespace.PATIENCE;
+import static dev.tepui.e2e.scenario.TenantNamespace.POOL_REF;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.tepui.crd.v1alpha1.Backup;
+import dev.tepui.crd.v1alpha1.PoolTenantStatus;
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.v1alpha1.TableStatus;
+import dev.tepui.testing.SystemTest;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.LimitExceededException;
+
+/** Tests what a tenant of a shared pool may use and see, and what its departure leaves behind. */
+class TenantLimitsTest {
+    private static final String ORDERS = "orders";
+    private static final String TABLE = Manifests.table(ORDERS) + POOL_REF;
+
+    private TestCluster cluster;
+    private TenantNamespace tenant;
+
+    private void join(TestCluster started, String quota, String table) {
+        cluster = started;
+        tenant = new TenantNamespace(cluster, "team");
+        TenantNamespace.share(cluster, "{'namespace': '%s', 'quota': {%s}}".formatted(tenant.name, quota));
+        tenant.apply(table);
+        tenant.awaitReady(ORDERS, "True");
+    }
+
+    @AfterEach
+    void leave() {
+        if (tenant != null) {
+            tenant.close();
+            cluster.patchPool("{\"spec\": {\"sharing\": null}}");
+        }
+    }
+
+    @ClusterTest
+    void shouldEnforceAndReportItsQuotasAndHideItsTablesFromAnonymousScrapes(TestCluster started) throws IOException {
+        join(started, "'tables': 3, 'storage': '50k'", TABLE);
+
+        try (DynamoDbClient client = tenant.client()) {
+            List<CompletableFuture<Boolean>> creations = IntStream.range(0, 6)
+                    .mapToObj(n -> CompletableFuture.supplyAsync(
+                            () -> tryCreate(client, "more" + n), Thread::startVirtualThread))
+                    .toList();
+            assertThat(creations).filteredOn(CompletableFuture::join).hasSize(2);
+            assertThat(tenant.names(Table.class)).hasSize(3);
+            client.putItem(put -> put.tableName(ORDERS)
+                    .item(Map.of("pk", AttributeValue.fromS("a"), "v", AttributeValue.fromS("x".repeat(60_000)))));
+        }
+
+        TableStatus status = await().atMost(PATIENCE)
+                .until(this::refreshedStatus, now -> now.getTenant().storageBytes() > 0);
+        assertThat(status.getTenant().storageBytesQuota()).isEqualTo(50_000);
+        assertThat(status.getConditions()).extracting(Condition::getType).contains("QuotaExceeded");
+        assertThat(scrapeAll(true)).contains("table=\"" + tenant.name + "/orders\"", "tepui_tenant_quota{");
+        assertThat(scrapeAll(false)).contains("tepui_ready").doesNotContain(tenant.name);
+    }
+
+    private static boolean tryCreate(DynamoDbClient client, String table) {
+        try {
+            TestCluster.createTable(client, table);
+            return true;
+        } catch (LimitExceededException beyondQuota) {
+            return false;
+        }
+    }
+
+    private TableStatus refreshedStatus() {
+        tenant.apply(TABLE.replace(
+                "metadata:\n",
+                "metadata:\n  annotations: {tepui.dev/reconcile-requested-at: '%d'}\n"
+                        .formatted(System.currentTimeMillis() / 1_000)));
+        return tenant.table(ORDERS).getStatus();
+    }
+
+    private String scrapeAll(boolean withKey) throws IOException {
+        StringBuilder metrics = new StringBuilder();
+        for (Pod member : cluster.members(TestCluster.POOL)) {
+            String key = withKey ? member.getMetadata().getAnnotations().get("tepui.dev/metrics-key") : "";
+            URI page = URI.create("http://" + member.getStatus().getPodIP() + ":8020/metrics?key=" + key);
+            try (InputStream in = page.toURL().openStream()) {
+                metrics.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return metrics.toString();
+    }
+
+    @SystemTest
+    @ClusterTest
+    void shouldBlameOnlyTheTenantForItsSecretsAndReplicas(TestCluster started) {
+        join(started, "", TABLE + "  tableReplicas: [{regionName: eu-west-1}]\n");
+
+        tenant.apply("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: broken, labels: {tepui.dev/credentials: default}, annotations: {tepui.dev/typo: a}}
+                """);
+
+        await().atMost(PATIENCE).until(() -> entry().orElseThrow().unusableSecrets() != null);
+        assertThat(pool().getStatus().getConditions())
+                .extracting(Condition::getType)
+                .doesNotContain("CredentialsInvalid");
+        assertThat(tenant.table(ORDERS).getStatus().getConditions())
+                .extracting(Condition::getMessage)
+                .anyMatch(message -> message.contains("cannot have global tables"))
+                .noneMatch(message -> message.contains("spec.peers"));
+    }
+
+    @SystemTest
+    @ClusterTest
+    void shouldDeleteARetainedTableThroughTheApiAndItsBackupsWithItsNamespace(TestCluster started) {
+        join(
+                started,
+                "",
+                TABLE.replace("metadata:\n", "metadata:\n  annotations: {tepui.dev/deletion-policy: retain}\n"));
+        try (DynamoDbClient client = tenant.client()) {
+            client.createBackup(request -> request.tableName(ORDERS).backupName("nightly"));
+            await().atMost(PATIENCE).until(() -> tenant.names(Backup.class).size() == 1);
+            await().atMost(PATIENCE)
+                    .until(() -> client.listBackups()
+                            .backupSummaries()
+                            .getFirst()
+                            .backupStatusAsString()
+                            .equals("AVAILABLE"));
+            cluster.cluster().client().resource(tenant.table(ORDERS)).delete();
+            await().atMost(PATIENCE).until(() -> tenant.names(Table.class).isEmpty());
+
+            client.deleteTable(request -> request.tableName(ORDERS));
+
+            await().atMost(PATIENCE)
+                    .until(() -> client.listTables().tableNames().isEmpty());
+        }
+        tenant.delete();
+        await("the account is removed").atMost(PATIENCE).until(() -> entry().isEmpty());
+    }
+
+    @SystemTest
+    @ClusterTest
+    void shouldKeepATableWhoseProtectionIsNoLongerInItsManifestWithoutBlockingItsNamespace(TestCluster started) {
+        join(started, "", TABLE + "  deletionProtectionEnabled: true\n");
+        tenant.apply(TABLE);
+
+        tenant.delete();
+
+        await().atMost(PATIENCE).until(() -> entry().orElseThrow().state() == PoolTenantStatus.State.Retired);
+        assertThat(entry().orElseThrow().tables()).isEqualTo(1);
+    }
+
+    private StoragePool pool() {
+        return cluster.cluster()
+                .client()
+                .resources(StoragePool.class)
+                .inNamespace(TestCluster.NAMESPACE)
+                .withName(TestCluster.POOL)
+                .require();
+    }
+
+    private Optional<PoolTenantStatus> entry() {
+        return Optional.ofNullable(pool().getStatus().getTenants()).orElse(List.of()).stream()
+                .filter(entry -> entry.namespace().equals(tenant.name))
+                .findFirst();
+    }
+}

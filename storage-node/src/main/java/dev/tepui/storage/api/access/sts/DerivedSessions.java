@@ -1,0 +1,80 @@
+package dev.tepui.storage.api.access.sts;
+
+import dev.tepui.storage.api.access.CredentialEndpoint.Response;
+import dev.tepui.storage.api.access.Roles;
+import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
+import dev.tepui.storage.api.access.sts.StsException.Code;
+import dev.tepui.storage.model.identity.AccessSettings;
+import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.Principal.ServiceAccount;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.pool.PoolVersion;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Starts the sessions that a client derives from the credentials that it has. Thread-safe. Non-blocking. */
+record DerivedSessions(
+        Supplier<AccessSettings> settings,
+        SessionCredentials credentials,
+        Roles roles,
+        LongSupplier epochMillis,
+        PoolVersion poolVersion) {
+    /** Half of the limit for a request's headers. It bounds the policy, the tags and the chain together. */
+    private static final int TOKEN_MAX_CHARACTERS = 8_192;
+
+    private static final long MILLIS = 1_000;
+
+    /** Implements AssumeRole. Throws or fails with {@link StsException} or {@code ApiError}. */
+    CompletionStage<Response> assumeRole(StsForm form, Caller caller, String requestId) {
+        SessionRequest request = SessionRequest.of(form, AssumeRole.PARAMETERS, poolVersion.get());
+        long expiresMillis = epochMillis.getAsLong() + MILLIS * request.seconds();
+        if (checksNothing()) {
+            String body = StsResponses.assumedRole(
+                    credentials.unverifiable(expiresMillis), AssumeRole.role(request), requestId);
+            return CompletableFuture.completedFuture(new Response(200, body, StsEndpoint.OK, caller.principal()));
+        }
+        ServiceAccount session = AssumeRole.session(form, request, caller.principal(), roles);
+        Credentials begun = begin(session, SessionCredentials.SESSION_KEY, expiresMillis);
+        if (begun.token().length() > TOKEN_MAX_CHARACTERS) {
+            throw new StsException(
+                    Code.PACKED_POLICY_TOO_LARGE,
+                    "The session policy, the session tags and the chain of roles consume "
+                            + (100 * begun.token().length() / TOKEN_MAX_CHARACTERS + 1)
+                            + "% of the allotted space. Use a shorter policy or fewer tags");
+        }
+        return roles.permit(caller, session)
+                .thenApply(permitted -> new Response(
+                        200, StsResponses.assumedRole(begun, session, requestId), StsEndpoint.OK, session));
+    }
+
+    /** Starts a session with the caller's permissions to read. It responds like the endpoint for containers. */
+    Response readOnly(Principal caller) {
+        if (checksNothing()) {
+            throw new StsException(
+                    Code.ACCESS_DENIED,
+                    "The pool has the authentication mode None, so it cannot prevent a session from writing");
+        }
+        if (caller instanceof Principal.Anonymous || caller.isReadOnly()) {
+            throw new StsException(
+                    Code.ACCESS_DENIED, "A read-only session needs valid credentials that are not read-only");
+        }
+        long expiresMillis = epochMillis.getAsLong() + MILLIS * SessionRequest.SESSION_MAX_SECONDS;
+        Credentials begun = begin(caller, Principal.READ_ONLY_KEY, expiresMillis);
+        return new Response(200, StsResponses.ofContainer(begun), StsEndpoint.OK, caller);
+    }
+
+    private boolean checksNothing() {
+        return settings.get().mode() == AccessSettings.Mode.NONE;
+    }
+
+    private Credentials begin(Principal who, String keyPrefix, long expiresMillis) {
+        if (!poolVersion.supports(PoolFeature.ROLE_SESSIONS)) {
+            throw new StsException(Code.INVALID_ACTION, PoolFeature.ROLE_SESSIONS.rejection());
+        }
+        credentials.requireKey();
+        return credentials.begin(who, keyPrefix, expiresMillis);
+    }
+}
