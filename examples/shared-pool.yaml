@@ -10,7 +10,6 @@ spec:
     namespaceSelector:
       matchLabels: {example.com/database: shared}
     quota: {tables: 20, storage: 1Gi, readCapacityUnits: 2000, writeCapacityUnits: 500}
-    allowedDestinations: ["s3://exports/{namespace}"]
     tenants:
       - namespace: shop
         quota: {storage: 5Gi}

@@ -43,7 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
     private static final String LATEST_RELEASE = "2478ad90";
-    private static final String SAME_VERSION = "ea7215f77";
+    private static final String PREVIOUS_VERSION = "ea7215f77";
     private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -150,24 +150,28 @@ class UpgradeTest {
     /** A killed member leaves a padded Raft log and entries to replay, and a stopped one leaves new table files. */
     @Slow
     @Test
-    void shouldRollAllMembersBackToTheReleaseWithTheSameVersion() throws Exception {
+    void shouldRollEachMemberBackWhileAnotherKeepsThePreviousVersion() throws Exception {
         AtomicReference<ProjectFiles> found = new AtomicReference<>();
-        Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(SAME_VERSION)));
-        pool = StandalonePool.start(present, directory, 3, present.fastStartOptions());
+        Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(PREVIOUS_VERSION)));
+        ProjectFiles previous = found.get();
+        pool = StandalonePool.start(previous, directory, 3, previous.fastStartOptions());
         List<DynamoDbClient> clients = pool.addresses().stream()
                 .map(address -> DynamoDbClients.withoutRetries(uri(address)))
                 .toList();
         try (Ledger writes = new Ledger(clients, createTable(clients.getFirst()))) {
             ledger = writes;
             awaitWrites();
+            for (int member = 0; member < 3; member++) {
+                pool.kill(member);
+                run(member, present);
+                run(member, present);
+                pool.kill(member);
+                run(member, previous);
+            }
             run(0, present);
-            for (ProjectFiles program : List.of(found.get(), present)) {
-                for (int member = 0; member < 3; member++) {
-                    pool.kill(member);
-                    run(member, program);
-                }
+            for (ProjectFiles program : List.of(present, previous)) {
                 pool.loseVolume(1);
-                run(1, program.equals(present) ? found.get() : present);
+                run(1, program);
             }
             writes.stop();
             writes.assertNothingLost();

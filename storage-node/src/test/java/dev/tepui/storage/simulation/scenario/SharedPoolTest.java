@@ -164,11 +164,10 @@ class SharedPoolTest {
                     .mapToObj(n -> new Recovery(world, red).backUp("orders"))
                     .toList();
             put(blue, "orders", 1).expecting();
-            String ofNeighbour = new Recovery(world, blue).backUp("orders");
 
             pool.register(RED.entry(new TenantEntry.Limits(5, 50 << 10, 1, 1), List.of()));
             world.await("the storage quota", () -> isRejectedByAllMembers("storage quota"));
-            serveNeighbour(ofNeighbour, "full");
+            serveNeighbour("full");
 
             for (int copy = 0; copy < 4; copy++) {
                 red.call(
@@ -181,7 +180,7 @@ class SharedPoolTest {
             world.await(
                     "a waiting restore",
                     () -> tables(red).state("copy0").toString().contains("storage quota"));
-            serveNeighbour(ofNeighbour, "restoring");
+            serveNeighbour("restoring");
 
             assertThat(red.once("CreateTable", "{" + new NewTable("sixth") + "}")
                             .error())
@@ -189,7 +188,7 @@ class SharedPoolTest {
             world.await(
                     "the read quota",
                     () -> red.once("Scan", "{'TableName': 'orders'}").toString().contains("AccountLimitExceeded"));
-            serveNeighbour(ofNeighbour, "throttled");
+            serveNeighbour("throttled");
 
             pool.register(RED.entry());
             tables(red).awaitActive("copy3");
@@ -204,7 +203,8 @@ class SharedPoolTest {
     }
 
     /** The neighbour writes, creates a table and restores one, within two seconds of simulated time. */
-    private void serveNeighbour(String backup, String name) {
+    private void serveNeighbour(String name) {
+        String backup = new Recovery(world, blue).backUp("orders");
         long started = world.loop().nowMicros();
         put(blue, "orders", 1).expecting();
         tables(blue).create("new-" + name);
