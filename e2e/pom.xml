@@ -12,7 +12,7 @@
   <name>Tepui: local cluster, end-to-end tests, benchmarks</name>
 
   <properties>
-    <vector.instructions>dev/tepui/e2e/bench/FloatLoop.java</vector.instructions>
+    <vector.instructions>dev/tepui/e2e/bench/system/FloatLoop.java</vector.instructions>
     <!-- Some tests run storage nodes in their own JVM, which needs the vector module. -->
     <test.jvm.options>--add-modules=jdk.incubator.vector -XX:TieredStopAtLevel=1</test.jvm.options>
   </properties>

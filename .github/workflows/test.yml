@@ -15,11 +15,23 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {target: test, suites: integration unit vector}
+          - {target: test, suites: cluster e2e simulation}
+          - {target: test, suites: operator control-plane tools}
+          - {target: test-system, suites: cluster}
+          - {target: test-system, suites: e2e control-plane}
+          - {target: test-system, suites: integration tools operator unit vector}
+          - {target: test-system, suites: images kubernetes}
+    name: make ${{ matrix.target }} (${{ matrix.suites }})
     runs-on: ubuntu-24.04
     container:
       image: buildpack-deps:bookworm
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,12 +40,14 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
         with:
-          test-tools: "true"
-      - run: .ci/run
+          test-tools: ${{ matrix.target == 'test-system' }}
+      - run: make ${{ matrix.target }}
+        env:
+          SUITES: ${{ matrix.suites }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ strategy.job-index }}
           path: "*/target/surefire-reports"
 
   workflows:

@@ -1,6 +1,6 @@
 <configuration>
   <!-- Drops the Raft library's lines, one per group and attempt, about a member that is known to be unreachable. -->
-  <turboFilter class="dev.tepui.storage.group.consensus.raft.UnreachableMemberFilter"/>
+  <turboFilter class="dev.tepui.storage.group.consensus.raft.transport.UnreachableMemberFilter"/>
   <!-- One line per event on standard output, as text or JSON. -->
   <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
     <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">

@@ -75,7 +75,7 @@ class ArchitectureTest {
 
     /** The packages that a simulation replaces or does not use. */
     private static final String[] ADAPTERS = Stream.of(
-                    "group.consensus.raft",
+                    "group.consensus.raft..",
                     "group.store.rocksdb",
                     "archive.objectstore.*",
                     "api.connection",
@@ -137,10 +137,11 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         resideInAPackage(BASE + ".group.store.rocksdb").and(not(simpleName("RocksFiles")))));
         check(noClasses()
-                .that(not(resideInAPackage(BASE + ".node")).and(not(resideInAPackage(BASE + ".group.consensus.raft"))))
+                .that(not(resideInAPackage(BASE + ".node"))
+                        .and(not(resideInAPackage(BASE + ".group.consensus.raft.."))))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(BASE + ".group.consensus.raft"));
+                .resideInAPackage(BASE + ".group.consensus.raft.."));
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(BASE + ".node", BASE + ".archive.objectstore.*")
@@ -155,7 +156,7 @@ class ArchitectureTest {
     void shouldUseLibrariesOnlyInTheirAdapters() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".group.store.rocksdb", BASE + ".group.consensus.raft")
+                .resideOutsideOfPackages(BASE + ".group.store.rocksdb", BASE + ".group.consensus.raft..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.rocksdb.."));
@@ -167,7 +168,7 @@ class ArchitectureTest {
                 .resideInAPackage("org.apache.lucene.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(BASE + ".group.consensus.raft")
+                .resideOutsideOfPackage(BASE + ".group.consensus.raft..")
                 .and()
                 .doNotHaveSimpleName("TcpKeepAlive")
                 .should()
@@ -368,7 +369,7 @@ class ArchitectureTest {
     void shouldRunRepeatedWorkAsPeriodicTasks() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".group.consensus.raft", BASE + ".archive.objectstore.s3")
+                .resideOutsideOfPackages(BASE + ".group.consensus.raft..", BASE + ".archive.objectstore.s3")
                 .and()
                 // Azure's library needs an executor of this type.
                 .doNotHaveSimpleName("AzureAccount")

@@ -3,6 +3,10 @@ package dev.tepui.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.EtcdCluster;
+import dev.tepui.e2e.bench.system.PostgresCluster;
+import dev.tepui.e2e.bench.system.Targets;
 import dev.tepui.e2e.process.ControlGroups;
 import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.testing.ProjectFiles;

@@ -5,7 +5,6 @@ import static dev.tepui.e2e.scenario.TenantNamespace.POOL_REF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -132,14 +131,15 @@ class TenantLimitsTest {
                 "",
                 TABLE.replace("metadata:\n", "metadata:\n  annotations: {tepui.dev/deletion-policy: retain}\n"));
         try (DynamoDbClient client = tenant.client()) {
-            client.createBackup(request -> request.tableName(ORDERS).backupName("nightly"));
-            await().atMost(PATIENCE).until(() -> tenant.names(Backup.class).size() == 1);
+            tenant.apply("""
+                    apiVersion: tepui.dev/v1alpha1
+                    kind: Backup
+                    metadata: {name: nightly}
+                    spec: {backupName: nightly, tableName: orders}
+                    """);
             await().atMost(PATIENCE)
-                    .until(() -> client.listBackups()
-                            .backupSummaries()
-                            .getFirst()
-                            .backupStatusAsString()
-                            .equals("AVAILABLE"));
+                    .until(() -> client.listBackups().backupSummaries().stream()
+                            .anyMatch(backup -> backup.backupStatusAsString().equals("AVAILABLE")));
             cluster.cluster().client().resource(tenant.table(ORDERS)).delete();
             await().atMost(PATIENCE).until(() -> tenant.names(Table.class).isEmpty());
 

@@ -4,7 +4,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.MemberChangePlan;
+import dev.tepui.operator.plan.pool.MemberChangePlan;
 import dev.tepui.operator.status.ChangeNotices;
 import dev.tepui.operator.status.Notice;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;

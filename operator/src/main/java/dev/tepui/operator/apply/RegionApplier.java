@@ -12,7 +12,7 @@ import dev.tepui.operator.desired.PeersFile;
 import dev.tepui.operator.desired.RegionResources;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.PeerSecrets;
-import dev.tepui.operator.plan.PeerPlan;
+import dev.tepui.operator.plan.access.PeerPlan;
 import dev.tepui.operator.status.RegionOutcome;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -7,7 +7,7 @@ import dev.tepui.operator.apply.TableResources.Result;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.PoolTables;
-import dev.tepui.operator.plan.TenantSettings;
+import dev.tepui.operator.plan.access.TenantSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.HttpURLConnection;
 import java.util.HashSet;

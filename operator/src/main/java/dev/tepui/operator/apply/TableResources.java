@@ -17,7 +17,7 @@ import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.PoolTables;
-import dev.tepui.operator.plan.FieldOwners;
+import dev.tepui.operator.plan.pool.FieldOwners;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -12,7 +12,7 @@ import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.ActiveTenant;
 import dev.tepui.operator.observe.TenantObserver;
-import dev.tepui.operator.plan.TenantPlan;
+import dev.tepui.operator.plan.access.TenantPlan;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,7 +1,7 @@
 package dev.tepui.operator.apply;
 
 import dev.tepui.operator.observe.PersistentVolumes;
-import dev.tepui.operator.plan.VolumeMark;
+import dev.tepui.operator.plan.pool.VolumeMark;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

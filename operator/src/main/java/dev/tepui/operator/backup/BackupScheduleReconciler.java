@@ -19,7 +19,7 @@ import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
-import dev.tepui.operator.plan.SchedulePlan;
+import dev.tepui.operator.plan.backup.SchedulePlan;
 import dev.tepui.operator.status.ScheduleStatusOf;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;

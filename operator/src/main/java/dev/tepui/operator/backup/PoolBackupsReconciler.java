@@ -16,7 +16,7 @@ import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
-import dev.tepui.operator.plan.UnclaimedBackups;
+import dev.tepui.operator.plan.backup.UnclaimedBackups;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

@@ -5,7 +5,7 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.RoleReviews;
-import dev.tepui.operator.plan.AccessPlan;
+import dev.tepui.operator.plan.access.AccessPlan;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;

@@ -1,6 +1,6 @@
 package dev.tepui.operator.status;
 
-import dev.tepui.operator.plan.KeyProblem;
+import dev.tepui.operator.plan.access.KeyProblem;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -6,7 +6,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.DesiredCells;
+import dev.tepui.operator.plan.pool.DesiredCells;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;

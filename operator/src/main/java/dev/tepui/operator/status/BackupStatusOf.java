@@ -9,7 +9,7 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedBackup;
-import dev.tepui.operator.plan.BackupPlan;
+import dev.tepui.operator.plan.backup.BackupPlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.List;

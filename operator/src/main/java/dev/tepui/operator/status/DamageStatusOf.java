@@ -4,7 +4,7 @@ import dev.tepui.admin.IntegrityState.Damage;
 import dev.tepui.crd.v1alpha1.PoolDamage;
 import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
-import dev.tepui.operator.plan.QuorumLoss;
+import dev.tepui.operator.plan.pool.QuorumLoss;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

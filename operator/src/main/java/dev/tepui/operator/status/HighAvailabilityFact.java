@@ -10,7 +10,7 @@ import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.NameList;
+import dev.tepui.operator.plan.pool.NameList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

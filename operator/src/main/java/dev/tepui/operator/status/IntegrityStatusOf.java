@@ -10,7 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.RequestedPass;
+import dev.tepui.operator.plan.pool.RequestedPass;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;

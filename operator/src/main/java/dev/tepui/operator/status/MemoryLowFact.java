@@ -6,7 +6,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.NameList;
+import dev.tepui.operator.plan.pool.NameList;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Comparator;
 import java.util.List;

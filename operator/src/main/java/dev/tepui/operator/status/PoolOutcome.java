@@ -1,7 +1,7 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.operator.observe.LostVolume;
-import dev.tepui.operator.plan.DesiredCells;
+import dev.tepui.operator.plan.pool.DesiredCells;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import dev.tepui.admin.RecoveryState;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.TableHold;
+import dev.tepui.operator.plan.table.TableHold;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Comparator;

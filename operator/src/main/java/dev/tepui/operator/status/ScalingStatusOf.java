@@ -2,7 +2,7 @@ package dev.tepui.operator.status;
 
 import dev.tepui.crd.v1alpha1.PoolScalingStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.operator.plan.CellScalingPlan;
+import dev.tepui.operator.plan.pool.CellScalingPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

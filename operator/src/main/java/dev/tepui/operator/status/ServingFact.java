@@ -7,7 +7,7 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.pool.PoolPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

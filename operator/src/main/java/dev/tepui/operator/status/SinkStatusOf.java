@@ -7,7 +7,7 @@ import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedTable;
-import dev.tepui.operator.plan.SupportedSinks;
+import dev.tepui.operator.plan.table.SupportedSinks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
-import dev.tepui.operator.plan.TablePlan;
+import dev.tepui.operator.plan.table.TablePlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;

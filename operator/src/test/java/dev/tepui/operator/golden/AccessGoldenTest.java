@@ -6,7 +6,7 @@ import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.desired.ClientSecret;
 import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.observe.ObservedIssuer;
-import dev.tepui.operator.plan.AccessPlan;
+import dev.tepui.operator.plan.access.AccessPlan;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;

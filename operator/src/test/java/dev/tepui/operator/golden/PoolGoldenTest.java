@@ -16,7 +16,7 @@ import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
-import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.pool.PoolPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.PoolOutcome;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.SpecChange;
 import dev.tepui.operator.desired.SpecField;
-import dev.tepui.operator.plan.FieldOwners;
+import dev.tepui.operator.plan.pool.FieldOwners;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /** Turns each line of a table into a test. A bar separates the cells, and a blank cell is null. */
-final class CaseTable {
+public final class CaseTable {
     private CaseTable() {}
 
-    static Stream<DynamicTest> tests(String table, Consumer<String[]> check) {
+    public static Stream<DynamicTest> tests(String table, Consumer<String[]> check) {
         return table.lines().map(line -> {
             String[] cells = Stream.of(line.split("\\|", -1))
                     .map(cell -> cell.isBlank() ? null : cell.strip())

@@ -22,7 +22,7 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.RequestedPass;
+import dev.tepui.operator.plan.pool.RequestedPass;
 import dev.tepui.operator.table.PoolUpdateFilter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;

@@ -15,7 +15,7 @@ import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.pool.PoolPlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

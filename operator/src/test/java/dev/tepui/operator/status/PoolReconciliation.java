@@ -5,7 +5,7 @@ import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.PoolPlan;
+import dev.tepui.operator.plan.pool.PoolPlan;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.time.Instant;

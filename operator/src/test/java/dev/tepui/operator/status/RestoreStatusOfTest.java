@@ -17,7 +17,7 @@ import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RestoreOrigin;
 import dev.tepui.operator.observe.TableObserver;
-import dev.tepui.operator.plan.RestorePlan;
+import dev.tepui.operator.plan.table.RestorePlan;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;

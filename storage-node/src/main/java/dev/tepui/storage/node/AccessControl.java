@@ -14,13 +14,13 @@ import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.node.admin.AccessState;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.AccessReviews;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.provisioning.OperatorReviews;
 import dev.tepui.storage.pool.provisioning.TokenReviews;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.node.tls.NodeTls;
-import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Timing;
 
 /**
  * Everything outside its own memory and data directory that a {@link Node} uses. {@link ProcessAdapters} are the real

@@ -23,7 +23,7 @@ import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.function.Supplier;
 

@@ -7,7 +7,7 @@ import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.node.admin.AdminRoutes;
 import dev.tepui.storage.node.admin.AdminServer;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 import java.util.function.Supplier;

@@ -7,9 +7,9 @@ import dev.tepui.storage.background.sink.Poster;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.task.Scheduler;
 import java.util.function.LongSupplier;
 
 /** A node's connections to everything but the other members of its pool. */

@@ -1,9 +1,9 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.pool.admission.Timing;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.TaskMonitor;
+import dev.tepui.storage.task.Timing;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,12 +2,12 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.node.tls.NodeTls;
-import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.load.CpuUsage;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.placement.Placements;
 import dev.tepui.storage.task.LocalMachine;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Timing;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.CopySpace;
+import dev.tepui.storage.pool.copy.StateCopy;
 import dev.tepui.storage.pool.membership.CatchUpTracker;
 import dev.tepui.storage.pool.membership.ForcedRecovery;
 import dev.tepui.storage.pool.membership.Membership;
@@ -9,7 +10,6 @@ import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.placement.Router;
 import dev.tepui.storage.pool.poison.PoisonEntries;
-import dev.tepui.storage.pool.poison.StateCopy;
 import dev.tepui.storage.pool.poison.StoppedReplicas;
 import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class ReplicaSupervision implements AutoCloseable {
                 blocking,
                 parts.ready());
         CopySpace space = parts.volume().copySpace();
-        copy = new StateCopy(members, stopped, space);
+        copy = new StateCopy(parts.self(), parts.consensus().messenger(), parts.scheduler(), stopped, space);
         repairs = new ReplicaRepairs(new ReplicaRepairs.Parts(
                 members, parts.store(), space, locals, copy, router.admission().budget(), this::isWhole));
         membership = new Membership(members, repairs.sources());

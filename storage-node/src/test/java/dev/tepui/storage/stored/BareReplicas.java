@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.consensus.raft.PoolIdentity;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
-import dev.tepui.storage.group.consensus.raft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;

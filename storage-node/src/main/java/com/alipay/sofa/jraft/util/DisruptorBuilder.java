@@ -4,7 +4,7 @@ import com.lmax.disruptor.EventFactory;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.ProducerType;
-import dev.tepui.storage.group.consensus.raft.SharedDisruptor;
+import dev.tepui.storage.group.consensus.raft.jraft.SharedDisruptor;
 import java.util.concurrent.ThreadFactory;
 
 /**

@@ -2,8 +2,8 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.DurableFiles;
+import dev.tepui.storage.task.Scheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

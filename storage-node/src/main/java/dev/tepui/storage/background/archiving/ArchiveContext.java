@@ -10,7 +10,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.TakeoverUpdater;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;

@@ -4,7 +4,7 @@ import dev.tepui.storage.archive.file.ScratchSpace;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

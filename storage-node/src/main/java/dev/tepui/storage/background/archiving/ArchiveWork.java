@@ -1,9 +1,9 @@
 package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.archive.objectstore.VerifiedRpo;
-import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.tepui.storage.background.archiving;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

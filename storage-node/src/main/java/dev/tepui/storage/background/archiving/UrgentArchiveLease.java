@@ -1,6 +1,6 @@
 package dev.tepui.storage.background.archiving;
 
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 
 /**
  * A lease that makes this member archive continuously instead of once per interval while a stopping member is waiting.

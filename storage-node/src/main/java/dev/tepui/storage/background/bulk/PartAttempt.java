@@ -18,6 +18,7 @@ import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.admission.Work;
+import dev.tepui.storage.task.TokenBucket;
 import dev.tepui.storage.wire.error.ApiError;
 import java.io.IOException;
 import java.util.HashSet;
@@ -40,6 +41,9 @@ import java.util.stream.IntStream;
  * Not thread-safe.
  */
 final class PartAttempt {
+    /** Unused units accumulate for this long, which makes up for the pause of a checkpoint. */
+    private static final long BURST_MILLIS = 250;
+
     private static final long CHECKPOINT_MILLIS = 1_000;
 
     /** The most records between two checkpoints, and so the most that a retry sends again. */
@@ -56,7 +60,7 @@ final class PartAttempt {
     private final BulkJournal journal;
     private final InputObjects input;
     private final TargetTable target;
-    private final RateLimiter limiter;
+    private final TokenBucket limiter;
     private final PartResults results;
     private final BulkPutTarget writes;
     private final ItemLoader<BulkPutTarget.Write> loader;
@@ -89,7 +93,7 @@ final class PartAttempt {
         BulkPutRequest.Output output = request.output();
         target =
                 new TargetTable(parts, (BulkPut) claimed.work(), output.wants(BulkReport.Kind.CONDITION_CHECK_FAILURE));
-        limiter = new RateLimiter(now());
+        limiter = TokenBucket.empty(BURST_MILLIS, now());
         results = new PartResults(claimed, part, output, parts.buckets().apply(output.bucket()), limiter);
         writes = new BulkPutTarget(parts.groups(), target::table, this::origin, results);
         loader = new ItemLoader<>(parts.runner(), Work.BULK_PUT, new LoadWindow(), writes);

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
+import dev.tepui.storage.task.TokenBucket;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -18,7 +19,7 @@ final class PartResults implements BulkPutTarget.Observer {
     private static final String CORRUPT = "The S3 object could not be decompressed";
 
     private final ObjectStore bucket;
-    private final RateLimiter limiter;
+    private final TokenBucket limiter;
     private final Map<BulkReport.Kind, BulkReport> reports = new EnumMap<>(BulkReport.Kind.class);
     private long written;
     private long errors;
@@ -31,7 +32,7 @@ final class PartResults implements BulkPutTarget.Observer {
      * @param bucket the output bucket
      * @param limiter is charged for the writes to indexes, which only the groups know
      */
-    PartResults(Job job, int part, BulkPutRequest.Output output, ObjectStore bucket, RateLimiter limiter) {
+    PartResults(Job job, int part, BulkPutRequest.Output output, ObjectStore bucket, TokenBucket limiter) {
         BulkProgress.Checkpoint start = BulkPutJob.progress(job).checkpoint(part);
         this.bucket = bucket;
         this.limiter = limiter;

@@ -10,7 +10,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.Comparator;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

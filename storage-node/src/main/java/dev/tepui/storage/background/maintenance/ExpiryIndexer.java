@@ -18,7 +18,7 @@ import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Set;

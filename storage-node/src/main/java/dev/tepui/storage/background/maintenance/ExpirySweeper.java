@@ -13,8 +13,9 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.admission.Costs;
 import dev.tepui.storage.pool.admission.Work;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.PeriodicTask;
 import dev.tepui.storage.pool.placement.PoolTime;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.TokenBucket;
 import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,7 +106,7 @@ public final class ExpirySweeper implements Worker {
 
     private final Parts parts;
     private final PeriodicTask task;
-    private final SweepBudget budget;
+    private final TokenBucket budget;
     private final Supplier<List<Table>> expiring;
 
     private final Map<GroupTable, Search> searches = new ConcurrentHashMap<>();
@@ -115,7 +116,7 @@ public final class ExpirySweeper implements Worker {
     public ExpirySweeper(Parts parts) {
         this.parts = parts;
         this.expiring = new CatalogueView<>(parts.catalogue(), Catalogue::expiringTables);
-        this.budget = new SweepBudget(parts.runner()::nowMillis);
+        this.budget = TokenBucket.empty(PERIOD_MILLIS, parts.runner().nowMillis());
         this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.runner(), this::round);
     }
 
@@ -152,8 +153,7 @@ public final class ExpirySweeper implements Worker {
         if (now.isEmpty() || led.isEmpty()) {
             return;
         }
-        budget.refill(
-                catalogue.sweeps().rate() * (double) led.size() / parts.groups().count());
+        refill(catalogue.sweeps().rate() * (double) led.size() / parts.groups().count());
         if (!tables.isEmpty()) {
             // Under overload the first table gets most of the budget, so rotate which table is first.
             Collections.rotate(tables, turn++ % tables.size());
@@ -208,10 +208,17 @@ public final class ExpirySweeper implements Worker {
         });
     }
 
+    /** Keeps the whole refill of a long round. A rate below one item per second must accumulate a whole item. */
+    private void refill(double perSecond) {
+        long now = parts.runner().nowMillis();
+        long burstMillis = Math.max(PERIOD_MILLIS, now - budget.atMillis());
+        budget.refill(perSecond, Math.max(1, perSecond * burstMillis / 1_000), now);
+    }
+
     /** Completes with false if there are no positions, or if the turn or the rate limit has ended first. */
     private CompletionStage<Boolean> deleteInBatches(Turn turn, List<Bytes> positions) {
         boolean isOver = parts.runner().nowMillis() >= turn.untilMillis();
-        int granted = isOver ? 0 : budget.take(Math.min(BATCH_ITEMS, positions.size()));
+        int granted = isOver ? 0 : budget.takeUpTo(Math.min(BATCH_ITEMS, positions.size()));
         if (granted == 0) {
             return CompletableFuture.completedFuture(false);
         }

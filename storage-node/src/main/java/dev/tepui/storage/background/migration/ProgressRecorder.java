@@ -6,7 +6,7 @@ import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.pool.migration.MigrationSession;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Stages;
 import java.util.List;
 import java.util.function.UnaryOperator;

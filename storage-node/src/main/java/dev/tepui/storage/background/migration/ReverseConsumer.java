@@ -15,6 +15,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.RetryTracker;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,8 +126,8 @@ final class ReverseConsumer implements ChangeConsumer {
         } catch (SourceException | MigrationException failure) {
             long pause = requests.hasTimedOut
                     ? LATE_REQUEST_WAIT_MILLIS
-                    : Backoff.pauseMillis(
-                            batch.failures(), parts.runner().machine().random());
+                    : RetryTracker.BACKOFF.withEqualJitter(
+                            batch.failures(), parts.runner().machine().random().nextDouble());
             throw new NotDeliveredException(
                     failure.getMessage(),
                     new NotDeliveredException.Again(pause, RETRY_CHANGES_MAX, batch.failures() + 1));

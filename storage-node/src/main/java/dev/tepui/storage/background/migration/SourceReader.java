@@ -1,11 +1,11 @@
 package dev.tepui.storage.background.migration;
 
-import dev.tepui.storage.background.bulk.RateLimiter;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.task.TokenBucket;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
  * so an estimate is charged in advance, and pages are sized to cost a fraction of a second. Thread-safe. Blocking.
  */
 final class SourceReader {
+    /** Unused units accumulate for this long, which makes up for the pause of a checkpoint. */
+    private static final long BURST_MILLIS = 250;
+
     /** Applies if the user sets no limit, so that a migration does not starve the application. */
     static final long DEFAULT_UNITS_PER_SECOND = 1_000;
 
@@ -43,7 +46,7 @@ final class SourceReader {
     private final PagePermits permits;
     private final LongSupplier sequences;
     private final double unitsPerSecond;
-    private final RateLimiter limiter;
+    private final TokenBucket limiter;
     private double unitsPerItem = ITEM_UNITS_MAX;
 
     /** {@code unitsPerSecond} is 0 for the default. */
@@ -58,7 +61,7 @@ final class SourceReader {
         this.permits = permits;
         this.sequences = sequences;
         this.unitsPerSecond = unitsPerSecond == 0 ? DEFAULT_UNITS_PER_SECOND : unitsPerSecond;
-        this.limiter = new RateLimiter(runner.nowMillis());
+        this.limiter = TokenBucket.empty(BURST_MILLIS, runner.nowMillis());
     }
 
     /** Reads the next page of a segment. */

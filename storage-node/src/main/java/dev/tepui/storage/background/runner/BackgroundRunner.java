@@ -1,8 +1,8 @@
 package dev.tepui.storage.background.runner;
 
 import dev.tepui.storage.pool.admission.BackgroundBudget;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.Machine;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.Collections;

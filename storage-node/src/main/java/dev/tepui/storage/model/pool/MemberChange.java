@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * <p>The leader's own zone is last, and the leader transfers leadership before the new member there is added. With four
  * voters, a new leader needs three votes, and the two voters besides it and the old leader deny their votes for an
- * election timeout, because the leader's lease reads depend on that ({@code consensus.raft.VoteGuard}). A transfer
+ * election timeout, because the leader's lease reads depend on that ({@code raft.transport.VoteGuard}). A transfer
  * among four took 1.0 to 1.8 s (measured), during which the group is unavailable. With three voters, the new leader
  * needs only the old leader's vote.
  *

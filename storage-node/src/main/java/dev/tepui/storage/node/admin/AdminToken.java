@@ -3,7 +3,7 @@ package dev.tepui.storage.node.admin;
 import dev.tepui.admin.MetricsKey;
 import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.node.mounted.MountedFiles;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package dev.tepui.storage.node.mounted;
 
 import dev.tepui.storage.model.identity.ExternalCredentials;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package dev.tepui.storage.node.mounted;
 
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.item.Digests;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -2,8 +2,8 @@ package dev.tepui.storage.node.tls;
 
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.node.mounted.MountedFiles;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.wire.http.TrustManagers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.tepui.storage.node.tls;
 
 import dev.tepui.storage.node.mounted.MountedFiles;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.region.RegionPeers;
 import dev.tepui.storage.pool.region.RegionPeers.Endpoint;
 import dev.tepui.storage.pool.region.RegionPeers.Peer;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.wire.http.TrustManagers;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.admission;
 
 import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.task.Timing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

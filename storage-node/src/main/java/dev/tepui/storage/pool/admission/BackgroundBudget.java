@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.admission;
 import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timing;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

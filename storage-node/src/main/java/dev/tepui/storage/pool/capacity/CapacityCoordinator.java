@@ -4,6 +4,7 @@ import dev.tepui.storage.pool.capacity.CapacityMessage.Response;
 import dev.tepui.storage.pool.capacity.CapacityMessage.UsageReport;
 import dev.tepui.storage.pool.capacity.CapacityMessage.Use;
 import dev.tepui.storage.pool.capacity.Consumption.Minute;
+import dev.tepui.storage.task.TokenBucket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,7 @@ final class CapacityCoordinator {
 
         Account(long firstMinute, long nowMillis) {
             this.firstMinute = firstMinute;
-            budget = new TokenBucket(Double.POSITIVE_INFINITY, nowMillis);
+            budget = TokenBucket.ofCapacity(Double.POSITIVE_INFINITY, nowMillis);
         }
 
         private double left(Use use, long nowMillis) {

@@ -12,7 +12,7 @@ import dev.tepui.storage.pool.capacity.CapacityMessage.Response;
 import dev.tepui.storage.pool.capacity.CapacityMessage.UsageReport;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package dev.tepui.storage.pool.capacity;
 
 import dev.tepui.storage.pool.capacity.CapacityMessage.Response;
 import dev.tepui.storage.pool.capacity.CapacityMessage.Use;
+import dev.tepui.storage.task.TokenBucket;
 import java.util.function.Consumer;
 
 /**
@@ -55,7 +56,7 @@ final class LocalTokenBucket {
         this.id = id;
         this.used = used;
         this.perSecond = perSecond;
-        whole = new TokenBucket(perSecond, nowMillis);
+        whole = TokenBucket.ofCapacity(perSecond, nowMillis);
         askedMillis = nowMillis - RESPONSE_TTL_MILLIS;
     }
 

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.capacity.CapacityMessage.Response;
 import dev.tepui.storage.pool.capacity.CapacityMessage.UsageReport;
 import dev.tepui.storage.pool.capacity.CapacityMessage.Use;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

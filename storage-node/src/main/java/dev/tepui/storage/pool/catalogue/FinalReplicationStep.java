@@ -2,8 +2,8 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
-import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Timing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -23,7 +23,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.WarmThroughputFloor;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.UUID;

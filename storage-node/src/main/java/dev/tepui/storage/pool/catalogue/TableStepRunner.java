@@ -2,8 +2,8 @@ package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.load;
 
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;

@@ -7,7 +7,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.pool.RecoveryPlan;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -177,7 +177,9 @@ public final class ForcedRecovery {
     private void carryOut() {
         RecoveryRecord record = record();
         if (record.isPending()) {
-            new ReplicaReset(parts, states, record.plan()).run();
+            new ReplicaReset(
+                            parts.self(), parts.directory(), parts.consensus(), parts.replicas(), states, record.plan())
+                    .run();
             save(record.carriedOut());
         }
     }

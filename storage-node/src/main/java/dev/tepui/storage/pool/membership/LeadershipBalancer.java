@@ -5,7 +5,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.pool.placement.PeriodicTask;
+import dev.tepui.storage.task.PeriodicTask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class LeadershipBalancer {
     public LeadershipBalancer(Membership.Parts parts, Preference preference) {
         this.parts = parts;
         this.preference = preference;
-        this.calls = new MembershipClient(parts);
+        this.calls = new MembershipClient(parts.placement(), parts.self(), parts.directory(), parts.consensus());
         this.ready = parts.ready();
         this.task = PeriodicTask.of("leader-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
     }

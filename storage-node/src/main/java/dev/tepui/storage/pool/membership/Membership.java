@@ -6,9 +6,9 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -96,8 +96,10 @@ public final class Membership {
     public Membership(Parts parts, StateSources sources) {
         this.parts = parts;
         this.sources = sources;
-        MembershipClient calls = new MembershipClient(parts);
-        this.responses = new MembershipResponder(parts);
+        MembershipClient calls =
+                new MembershipClient(parts.placement(), parts.self(), parts.directory(), parts.consensus());
+        this.responses =
+                new MembershipResponder(parts.placement(), parts.directory(), parts.consensus(), parts.ready());
         this.bootstrap = new PoolBootstrap(parts, calls, this::onBlockingThread, () -> closed, this::startReplicas);
         this.replicas = new ReplicaLifecycle(parts, calls, sources);
         this.reconciler = new ReplicaReconciler(parts, calls, replicas, sources, () -> closed);

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Sends membership requests to other members. A member that does not respond is omitted from the result, or yields a
@@ -20,17 +22,23 @@ import java.util.concurrent.CompletionStage;
 final class MembershipClient {
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(1);
 
-    private final Membership.Parts parts;
+    private final Supplier<Placement> placements;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
 
-    MembershipClient(Membership.Parts parts) {
-        this.parts = parts;
+    MembershipClient(Supplier<Placement> placements, Member self, NodeDirectory directory, Consensus consensus) {
+        this.placements = placements;
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
     }
 
     /** Requests the identity of all other members. Completes within about a second and never fails. */
     CompletionStage<Map<Member, Response>> identifyAll() {
         Map<Member, CompletableFuture<Response>> calls = new LinkedHashMap<>();
-        for (Member member : parts.placement().get().allMembers()) {
-            if (!member.equals(parts.self())) {
+        for (Member member : placements.get().allMembers()) {
+            if (!member.equals(self)) {
                 calls.put(member, identify(member.address()).toCompletableFuture());
             }
         }
@@ -55,19 +63,18 @@ final class MembershipClient {
 
     /** Returns the other members that may hold a group: all of them while its placement is unknown. */
     List<String> otherHolders(int group) {
-        Placement placement = parts.placement().get();
+        Placement placement = placements.get();
         List<Member> holders = placement.knows(group) ? placement.holders(group) : placement.allMembers();
         return holders.stream()
-                .filter(member -> !member.equals(parts.self()))
+                .filter(member -> !member.equals(self))
                 .map(Member::address)
                 .toList();
     }
 
     private CompletionStage<Response> send(String address, MessageKind kind, int group, Duration timeout) {
-        NodeRecord me = parts.directory().node();
-        Request request = new Request(
-                kind, group, me.pool(), parts.directory().poolId(), parts.self().address());
-        return parts.consensus()
+        NodeRecord me = directory.node();
+        Request request = new Request(kind, group, me.pool(), directory.poolId(), self.address());
+        return consensus
                 .messenger()
                 .send(address, request.encode(), timeout)
                 .thenApply(Response::decode)

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberList.Member;
@@ -12,6 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,10 +22,17 @@ import org.slf4j.LoggerFactory;
 final class MembershipResponder {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipResponder.class);
 
-    private final Membership.Parts parts;
+    private final Supplier<Placement> placements;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final BooleanSupplier ready;
 
-    MembershipResponder(Membership.Parts parts) {
-        this.parts = parts;
+    MembershipResponder(
+            Supplier<Placement> placements, NodeDirectory directory, Consensus consensus, BooleanSupplier ready) {
+        this.placements = placements;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.ready = ready;
     }
 
     CompletionStage<byte[]> handle(byte[] message) {
@@ -32,7 +42,7 @@ final class MembershipResponder {
         } catch (IllegalArgumentException garbage) {
             return failed(garbage.getMessage());
         }
-        NodeRecord me = parts.directory().node();
+        NodeRecord me = directory.node();
         if (!request.pool().equals(me.pool())) {
             return failed("the recipient belongs to pool '" + me.pool() + "'");
         }
@@ -43,13 +53,13 @@ final class MembershipResponder {
                     me.formed() ? me.poolId() : "",
                     me.formed(),
                     started(),
-                    parts.ready().getAsBoolean() && !parts.consensus().avoidsLeadership()));
+                    ready.getAsBoolean() && !consensus.avoidsLeadership()));
         }
         return Objects.equals(request.poolId(), me.poolId()) ? change(request) : failed("the pool IDs differ");
     }
 
     private boolean started() {
-        return parts.consensus().replicas().stream()
+        return consensus.replicas().stream()
                 .map(Replica::status)
                 .anyMatch(status -> status.committedIndex() > 0 || status.leader() != null);
     }
@@ -59,14 +69,14 @@ final class MembershipResponder {
      * group.
      */
     private CompletionStage<byte[]> change(Request request) {
-        Placement placement = parts.placement().get();
+        Placement placement = placements.get();
         int group = request.group();
         boolean exists =
                 group >= Replica.CATALOGUE && group < placement.places().size();
         if (!exists) {
             return failed("there is no group " + group);
         }
-        Optional<Replica> replica = parts.consensus().replica(group);
+        Optional<Replica> replica = consensus.replica(group);
         if (replica.isEmpty() || !replica.get().isLeader()) {
             return respond(Response.of(
                     Status.NOT_LEADER, replica.flatMap(Replica::leader).orElse("")));

@@ -45,7 +45,8 @@ final class ReplicaLifecycle {
         this.sources = sources;
         this.parts = parts;
         this.calls = calls;
-        this.bootstraps = new SplitBootstrapper(parts, this::resume);
+        this.bootstraps = new SplitBootstrapper(
+                parts.self(), parts.directory(), parts.consensus(), parts.replicas(), this::resume);
     }
 
     /** Creates the replicas of groups that come from a split. */

@@ -4,7 +4,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.membership.MemberMessage.Response;
 import dev.tepui.storage.pool.membership.MemberMessage.Status;
 import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;

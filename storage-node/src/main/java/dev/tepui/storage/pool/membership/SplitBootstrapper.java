@@ -1,8 +1,10 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
+import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,26 +36,33 @@ import org.slf4j.LoggerFactory;
 final class SplitBootstrapper {
     private static final Logger LOG = LoggerFactory.getLogger(SplitBootstrapper.class);
 
-    private final Membership.Parts parts;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final ReplicaStates replicas;
     private final IntConsumer start;
 
     /** @param start starts a replica that is recorded in the data directory; blocks */
-    SplitBootstrapper(Membership.Parts parts, IntConsumer start) {
-        this.parts = parts;
+    SplitBootstrapper(
+            Member self, NodeDirectory directory, Consensus consensus, ReplicaStates replicas, IntConsumer start) {
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.replicas = replicas;
         this.start = start;
     }
 
     /** Durably removes the pending records of completed bootstraps. Call before the data directory drops any group. */
     void removeCompletedRecords() {
-        parts.replicas().bootstraps().stream()
+        replicas.bootstraps().stream()
                 .filter(this::isDone)
                 .map(Bootstrap::group)
-                .forEach(parts.replicas()::bootstrapped);
-        parts.replicas().flush();
+                .forEach(replicas::bootstrapped);
+        replicas.flush();
     }
 
     private boolean isDone(Bootstrap bootstrap) {
-        return parts.directory().node().replicas().contains(bootstrap.group());
+        return directory.node().replicas().contains(bootstrap.group());
     }
 
     /**
@@ -63,7 +72,7 @@ final class SplitBootstrapper {
      */
     boolean run() {
         boolean all = true;
-        for (Bootstrap bootstrap : parts.replicas().bootstraps()) {
+        for (Bootstrap bootstrap : replicas.bootstraps()) {
             try {
                 bootstrapGroup(bootstrap);
             } catch (RuntimeException failure) {
@@ -77,20 +86,20 @@ final class SplitBootstrapper {
     private void bootstrapGroup(Bootstrap bootstrap) {
         int group = bootstrap.group();
         if (isDone(bootstrap)) {
-            parts.replicas().bootstrapped(group);
+            replicas.bootstrapped(group);
             return;
         }
-        parts.replicas().flush();
-        if (!parts.consensus().bootstrapReplica(bootstrap)) {
-            parts.replicas().remove(group);
+        replicas.flush();
+        if (!consensus.bootstrapReplica(bootstrap)) {
+            replicas.remove(group);
             LOG.info(
                     "skipping the bootstrap of a group because this member is not an initial voter group={} parent={}",
                     group,
                     bootstrap.parent());
             return;
         }
-        parts.directory().save(parts.directory().node().withJoined(Set.of(group)));
-        parts.replicas().bootstrapped(group);
+        directory.save(directory.node().withJoined(Set.of(group)));
+        replicas.bootstrapped(group);
         start.accept(group);
         LOG.info(
                 "bootstrapped a group after a split group={} parent={} index={}",
@@ -119,7 +128,7 @@ final class SplitBootstrapper {
             return false;
         }
         // Checked second, because the record is written in the batch in which the parent applies the split.
-        List<Bootstrap> left = parts.replicas().bootstraps();
+        List<Bootstrap> left = replicas.bootstraps();
         return left.stream().noneMatch(bootstrap -> bootstrap.group() == group);
     }
 
@@ -129,9 +138,9 @@ final class SplitBootstrapper {
      */
     void clearOrigins(Placement placement, int group) {
         for (Split split : origins(placement.layout(), group)) {
-            if (!parts.directory().node().replicas().contains(split.parent())) {
-                parts.consensus().forget(split.parent());
-                parts.replicas().remove(split.parent());
+            if (!directory.node().replicas().contains(split.parent())) {
+                consensus.forget(split.parent());
+                replicas.remove(split.parent());
             }
         }
     }
@@ -149,12 +158,12 @@ final class SplitBootstrapper {
     }
 
     private boolean mayWrite(Placement placement, int group) {
-        return parts.directory().node().replicas().contains(group)
-                || placement.groupsTouching(parts.self()).contains(group);
+        return directory.node().replicas().contains(group)
+                || placement.groupsTouching(self).contains(group);
     }
 
     private long applied(int group) {
-        return parts.consensus()
+        return consensus
                 .replica(group)
                 .map(replica -> replica.status().appliedIndex())
                 .orElse(0L);

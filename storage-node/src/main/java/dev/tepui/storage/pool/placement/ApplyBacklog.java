@@ -4,7 +4,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Rejection;
-import dev.tepui.storage.pool.admission.Timing;
+import dev.tepui.storage.task.Timing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

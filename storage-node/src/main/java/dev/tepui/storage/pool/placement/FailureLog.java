@@ -1,6 +1,7 @@
 package dev.tepui.storage.pool.placement;
 
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 
 /**
  * The pool's time in epoch milliseconds. Deleting by age is unsafe both when the current time is too late and when the
- * stored time was too early, so each use chooses its reading. {@link Scheduler} has the monotonic time, and its machine
+ * stored time was too early, so each use chooses its reading. {@code Scheduler} has the monotonic time, and its machine
  * has the member's own clock. Thread-safe.
  */
 public interface PoolTime {

@@ -16,6 +16,8 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Timeline;
 import java.time.Duration;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.store.Store;
+import dev.tepui.storage.pool.copy.StateCopy;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.ReplicaStates;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Keeps this member's replica of a group from running while a poison entry stops it. The state machine stays open, so a
  * stopped catalogue still describes the tables. Only the membership's blocking thread changes anything.
  */
-public final class StoppedReplicas implements ReplicaStates {
+public final class StoppedReplicas implements ReplicaStates, StateCopy.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoppedReplicas.class);
 
@@ -186,7 +187,8 @@ public final class StoppedReplicas implements ReplicaStates {
     }
 
     /** Empty if the member has no replica of the group, or has not opened it yet. */
-    Optional<StateMachine> stateMachine(int group) {
+    @Override
+    public Optional<StateMachine> stateMachine(int group) {
         return Optional.ofNullable(open.get(group));
     }
 
@@ -195,7 +197,8 @@ public final class StoppedReplicas implements ReplicaStates {
         acknowledged.close();
     }
 
-    Path directory() {
+    @Override
+    public Path directory() {
         return directory;
     }
 

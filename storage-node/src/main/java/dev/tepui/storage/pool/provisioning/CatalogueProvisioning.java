@@ -6,9 +6,9 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.pool.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.task.Timing;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

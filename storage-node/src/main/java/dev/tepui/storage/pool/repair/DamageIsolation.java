@@ -1,12 +1,14 @@
 package dev.tepui.storage.pool.repair;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.damage.Incidents;
-import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.membership.NodeDirectory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,7 +28,9 @@ final class DamageIsolation {
 
     private static final Logger LOG = LoggerFactory.getLogger(DamageIsolation.class);
 
-    private final Membership.Parts members;
+    private final NodeDirectory directory;
+    private final Supplier<Placement> placement;
+    private final Consensus consensus;
     private final RepairableGroups groups;
     private final Incidents incidents;
     private final OtherCopies copies;
@@ -35,18 +40,25 @@ final class DamageIsolation {
 
     private int rounds;
 
-    DamageIsolation(ReplicaRepairs.Parts parts, OtherCopies copies) {
-        members = parts.members();
-        groups = parts.groups();
-        incidents = members.directory().incidents();
+    DamageIsolation(
+            NodeDirectory directory,
+            Supplier<Placement> placement,
+            Consensus consensus,
+            RepairableGroups groups,
+            OtherCopies copies) {
+        this.directory = directory;
+        this.placement = placement;
+        this.consensus = consensus;
+        this.groups = groups;
+        incidents = directory.incidents();
         this.copies = copies;
     }
 
     DamageScope scope() {
         SortedMap<Integer, Optional<Shard>> replicas = new TreeMap<>();
-        Stream.concat(Stream.of(Replica.CATALOGUE), members.directory().node().replicas().stream())
+        Stream.concat(Stream.of(Replica.CATALOGUE), directory.node().replicas().stream())
                 .forEach(group -> replicas.put(group, groups.owned(group)));
-        return new DamageScope(replicas, members.placement().get().layout());
+        return new DamageScope(replicas, placement.get().layout());
     }
 
     /** The replicas that cannot be read completely, or have diverged. */
@@ -84,7 +96,7 @@ final class DamageIsolation {
                         .collect(Collectors.toSet());
             }
             redirectReads();
-            return CompletableFuture.allOf(members.consensus().replicas().stream()
+            return CompletableFuture.allOf(consensus.replicas().stream()
                     .filter(Replica::isLeader)
                     .map(replica -> transfer(
                             replica, health.betterLeaders(replica.status(), damaged.contains(replica.group()))))

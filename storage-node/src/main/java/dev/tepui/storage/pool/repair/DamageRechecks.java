@@ -1,11 +1,13 @@
 package dev.tepui.storage.pool.repair;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incidents;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +35,8 @@ final class DamageRechecks implements AutoCloseable {
     /** @param hasWithdrawnLog whether one of the withdrawn incidents was in the Raft log */
     record Result(boolean hasWithdrawn, boolean hasWithdrawnLog) {}
 
-    private final ReplicaRepairs.Parts parts;
+    private final Store store;
+    private final Consensus consensus;
     private final Incidents incidents;
     private final Scheduler scheduler;
     private final ExecutorService thread;
@@ -41,10 +44,11 @@ final class DamageRechecks implements AutoCloseable {
     /** When each file of an open incident was last read. Accessed by the thread. */
     private final Map<Path, Long> checkedMillis = new HashMap<>();
 
-    DamageRechecks(ReplicaRepairs.Parts parts) {
-        this.parts = parts;
-        incidents = parts.members().directory().incidents();
-        scheduler = parts.members().scheduler();
+    DamageRechecks(Store store, Consensus consensus, Incidents incidents, Scheduler scheduler) {
+        this.store = store;
+        this.consensus = consensus;
+        this.incidents = incidents;
+        this.scheduler = scheduler;
         thread = scheduler.machine().newPool("damage-recheck", 1, Integer.MAX_VALUE);
     }
 
@@ -94,7 +98,7 @@ final class DamageRechecks implements AutoCloseable {
             }
             LOG.warn("cannot check damaged data again; retrying reason={}", FailureText.of(e));
         }
-        parts.store().resumeCompactions();
+        store.resumeCompactions();
         return new Result(!withdrawn.isEmpty(), withdrawn.stream().anyMatch(Incident::isInLog));
     }
 
@@ -103,9 +107,7 @@ final class DamageRechecks implements AutoCloseable {
         if (damage.extent() == Damage.Extent.DIRECTORY) {
             return Optional.empty();
         }
-        return damage.isInStore()
-                ? parts.store().recheck(damage)
-                : parts.members().consensus().recheck(damage);
+        return damage.isInStore() ? store.recheck(damage) : consensus.recheck(damage);
     }
 
     @Override

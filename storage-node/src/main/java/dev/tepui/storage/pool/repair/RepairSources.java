@@ -6,6 +6,7 @@ import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.copy.StateCopy;
 import dev.tepui.storage.pool.damage.Incident.Stage;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.membership.StateSources;
@@ -21,16 +22,19 @@ import java.util.function.Consumer;
 
 /** Gives the membership what it needs from the repair. Thread-safe. */
 final class RepairSources implements StateSources {
-    private final ReplicaRepairs.Parts parts;
+    private final StateCopy copy;
+    private final RepairableGroups groups;
     private final Incidents incidents;
     private final OtherCopies copies;
     private final Obstacles obstacles;
     private final AtomicInteger stateCopies = new AtomicInteger();
     private volatile Set<Integer> released = Set.of();
 
-    RepairSources(ReplicaRepairs.Parts parts, OtherCopies copies, Obstacles obstacles) {
-        this.parts = parts;
-        incidents = parts.members().directory().incidents();
+    RepairSources(
+            Incidents incidents, StateCopy copy, RepairableGroups groups, OtherCopies copies, Obstacles obstacles) {
+        this.incidents = incidents;
+        this.copy = copy;
+        this.groups = groups;
         this.copies = copies;
         this.obstacles = obstacles;
     }
@@ -59,7 +63,7 @@ final class RepairSources implements StateSources {
             }
             obstacles.clear(Stage.REBUILDING);
             Member source = sources.get(Math.floorMod(stateCopies.getAndIncrement(), sources.size()));
-            return copies.requiredIndex(group).thenCompose(index -> parts.copy().fetch(group, index, source, importer));
+            return copies.requiredIndex(group).thenCompose(index -> copy.fetch(group, index, source, importer));
         });
     }
 
@@ -76,9 +80,7 @@ final class RepairSources implements StateSources {
         List<Integer> named = CommandSummary.of(request).tableNumbers();
         // The decision of a transaction names no table.
         List<Integer> tables = named.isEmpty()
-                ? parts.groups().catalogue().allTables().stream()
-                        .map(Table::number)
-                        .toList()
+                ? groups.catalogue().allTables().stream().map(Table::number).toList()
                 : named;
         incidents.change(
                 incident -> incident.damage().isSameAs(cause), incident -> incident.withIncompleteTables(tables));

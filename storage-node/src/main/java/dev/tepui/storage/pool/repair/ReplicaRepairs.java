@@ -8,6 +8,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.copy.StateCopy;
 import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incident.Stage;
 import dev.tepui.storage.pool.damage.Incidents;
@@ -16,10 +17,9 @@ import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.membership.Readiness;
 import dev.tepui.storage.pool.membership.StateSources;
 import dev.tepui.storage.pool.message.MessageDispatcher;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.poison.StateCopy;
 import dev.tepui.storage.pool.repair.RepairPlanner.Act;
 import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
+import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.Collection;
 import java.util.HashSet;
@@ -82,10 +82,11 @@ public final class ReplicaRepairs implements Worker {
         incidents = members.directory().incidents();
         quarantine = new Quarantine(incidents);
         copies = new OtherCopies(parts, this::health);
-        isolation = new DamageIsolation(parts, copies);
-        rechecks = new DamageRechecks(parts);
+        isolation = new DamageIsolation(
+                members.directory(), members.placement(), members.consensus(), parts.groups(), copies);
+        rechecks = new DamageRechecks(parts.store(), members.consensus(), incidents, members.scheduler());
         obstacles = new Obstacles(members.scheduler()::nowMillis);
-        sources = new RepairSources(parts, copies, obstacles);
+        sources = new RepairSources(incidents, parts.copy(), parts.groups(), copies, obstacles);
         tasks = List.of(
                 task("damage-isolation", isolation::run),
                 task("damage-recheck", () -> actAfter(rechecks.runDue())).withLongRuns(),

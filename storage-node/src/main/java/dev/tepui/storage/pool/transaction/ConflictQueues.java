@@ -1,7 +1,7 @@
 package dev.tepui.storage.pool.transaction;
 
 import dev.tepui.storage.model.command.ItemKey;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

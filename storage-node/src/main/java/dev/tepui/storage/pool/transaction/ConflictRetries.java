@@ -1,7 +1,7 @@
 package dev.tepui.storage.pool.transaction;
 
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.task.ExponentialBackoff;
+import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;

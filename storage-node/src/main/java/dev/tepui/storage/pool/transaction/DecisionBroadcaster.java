@@ -4,7 +4,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Timeline;
 import java.util.Collection;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

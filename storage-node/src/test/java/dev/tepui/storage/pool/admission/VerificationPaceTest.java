@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.task.Pacer;
+import dev.tepui.storage.task.Timing;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -14,8 +14,8 @@ import dev.tepui.storage.node.Engines;
 import dev.tepui.storage.node.metrics.WritePathMetrics;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.placement.Scheduler;
 import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Map;
 

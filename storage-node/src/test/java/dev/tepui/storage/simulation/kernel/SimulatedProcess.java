@@ -1,8 +1,8 @@
 package dev.tepui.storage.simulation.kernel;
 
-import dev.tepui.storage.pool.admission.Timing;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timing;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;

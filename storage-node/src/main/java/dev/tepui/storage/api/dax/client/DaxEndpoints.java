@@ -2,8 +2,8 @@ package dev.tepui.storage.api.dax.client;
 
 import dev.tepui.storage.api.dax.cbor.CborWriter;
 import dev.tepui.storage.model.pool.MemberList.Member;
-import dev.tepui.storage.pool.placement.PeriodicTask;
-import dev.tepui.storage.pool.placement.Scheduler;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

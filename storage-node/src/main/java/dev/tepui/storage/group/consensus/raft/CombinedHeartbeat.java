@@ -4,6 +4,11 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
+import dev.tepui.storage.group.consensus.raft.jraft.JRaftFields;
+import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
+import dev.tepui.storage.group.consensus.raft.replica.JRaftStateMachine;
+import dev.tepui.storage.group.consensus.raft.transport.Envelope;
+import dev.tepui.storage.group.consensus.raft.transport.VoteGuard;
 import java.nio.ByteBuffer;
 import java.util.List;
 

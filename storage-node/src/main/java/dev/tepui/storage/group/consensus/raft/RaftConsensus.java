@@ -10,6 +10,38 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.SyncDelays;
+import dev.tepui.storage.group.consensus.raft.health.DiskFailover;
+import dev.tepui.storage.group.consensus.raft.health.DiskMonitor;
+import dev.tepui.storage.group.consensus.raft.jraft.ClosureExecutor;
+import dev.tepui.storage.group.consensus.raft.jraft.JRaftFields;
+import dev.tepui.storage.group.consensus.raft.jraft.JRaftOptions;
+import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.jraft.ThreadPools;
+import dev.tepui.storage.group.consensus.raft.log.BootstrappedLog;
+import dev.tepui.storage.group.consensus.raft.log.GroupLogStorage;
+import dev.tepui.storage.group.consensus.raft.log.LogEncryptionMigration;
+import dev.tepui.storage.group.consensus.raft.log.LogOptions;
+import dev.tepui.storage.group.consensus.raft.log.LogStore;
+import dev.tepui.storage.group.consensus.raft.log.LogVerification;
+import dev.tepui.storage.group.consensus.raft.log.LogWriter;
+import dev.tepui.storage.group.consensus.raft.log.StoredIdentities;
+import dev.tepui.storage.group.consensus.raft.log.SyncedPositions;
+import dev.tepui.storage.group.consensus.raft.replica.GroupServices;
+import dev.tepui.storage.group.consensus.raft.replica.JRaftStateMachine;
+import dev.tepui.storage.group.consensus.raft.replica.LogPurge;
+import dev.tepui.storage.group.consensus.raft.replica.RaftReplica;
+import dev.tepui.storage.group.consensus.raft.replica.SuspendDetector;
+import dev.tepui.storage.group.consensus.raft.snapshot.DownloadThrottle;
+import dev.tepui.storage.group.consensus.raft.snapshot.ExportingSnapshotStorage;
+import dev.tepui.storage.group.consensus.raft.snapshot.SnapshotDirectory;
+import dev.tepui.storage.group.consensus.raft.snapshot.SnapshotLimits;
+import dev.tepui.storage.group.consensus.raft.transport.HandshakeVerifier;
+import dev.tepui.storage.group.consensus.raft.transport.MemberConnections;
+import dev.tepui.storage.group.consensus.raft.transport.MemberConnector;
+import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
+import dev.tepui.storage.group.consensus.raft.transport.PromptRpcClient;
+import dev.tepui.storage.group.consensus.raft.transport.RaftMessenger;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Damage;
@@ -42,8 +74,8 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * log/                  the log store of all groups, see {@link LogStore}
  * snapshot/&lt;group&gt;/     position of the last purge; a received Raft snapshot until it is imported
- * committed             how far each log is known to be committed, see {@link CommitMarks}
- * probe                 overwritten by {@link DiskProbe}
+ * committed             how far each log is known to be committed, see {@code CommitMarks}
+ * probe                 overwritten by {@code DiskProbe}
  * export/               Raft snapshots on their way to a follower; leftovers are removed at the start
  * </pre>
  */
@@ -236,7 +268,7 @@ public final class RaftConsensus implements Consensus {
                     rejected != null && rejected.unwritable());
         }
         JRaftFields.stopReadScanner(node);
-        writer.serve(node);
+        writer.serve(node, GroupServices.of(node).log());
         replicas.put(spec.group(), replica);
         replica.onMembers(node.getCurrentConf());
         return replica;

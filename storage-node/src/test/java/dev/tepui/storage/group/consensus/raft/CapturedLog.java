@@ -9,12 +9,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /** Collects the lines of one logger and its descendants until it is closed. */
-final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Logger logger;
     private final Level formerLevel;
 
-    CapturedLog(String name, Level level) {
+    public CapturedLog(String name, Level level) {
         logger = (Logger) LoggerFactory.getLogger(name);
         formerLevel = logger.getLevel();
         start();
@@ -28,11 +28,11 @@ final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoClose
     }
 
     /** Returns the lines that mention an address, because other tests may log at the same time. */
-    List<String> about(String address) {
+    public List<String> about(String address) {
         return lines.stream().filter(line -> line.contains(address)).toList();
     }
 
-    void clear() {
+    public void clear() {
         lines.clear();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.RandomCases;
+import dev.tepui.storage.group.consensus.raft.log.LogStore;
 import dev.tepui.storage.group.store.DamagedFiles;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -37,7 +38,7 @@ import org.rocksdb.RocksIterator;
 @Independent
 @Timeout(600)
 @IntegrationTest
-class DamagedLogTest {
+public class DamagedLogTest {
     private static final int DAMAGES = Integer.getInteger("damages", RandomCases.of(60));
     private static final int WRITES = 80;
     private static final int PAGE = 4096;
@@ -274,7 +275,7 @@ class DamagedLogTest {
         return copy;
     }
 
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         try (Stream<Path> files = Files.list(from)) {
             for (Path file : files.toList()) {
@@ -283,7 +284,7 @@ class DamagedLogTest {
         }
     }
 
-    static Path newest(Path log) throws IOException {
+    public static Path newest(Path log) throws IOException {
         try (Stream<Path> files = Files.list(log)) {
             return files.filter(file -> file.toString().endsWith(".log"))
                     .sorted()

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.group.consensus.raft.transport.MemberConnections;
+import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.tls.NodeTls;
 import dev.tepui.testing.IntegrationTest;

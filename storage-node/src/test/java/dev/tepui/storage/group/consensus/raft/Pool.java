@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.log.FailingLog;
+import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.task.DirectoryTrees;
@@ -24,29 +27,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** A pool of members in this process, each on its own loopback address, with stores in memory. */
-final class Pool implements AutoCloseable {
-    static final PoolIdentity IDENTITY = new PoolIdentity("pool", () -> "pool-id", () -> PoolVersion.NEWEST);
+public final class Pool implements AutoCloseable {
+    public static final PoolIdentity IDENTITY = new PoolIdentity("pool", () -> "pool-id", () -> PoolVersion.NEWEST);
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** One member; fields are null while it is stopped. */
-    static final class Member {
+    public static final class Member {
         final int number;
-        final int port;
-        String address;
+        public final int port;
+        public String address;
         private String ip;
         private String host;
-        MemoryStore store = new MemoryStore();
-        Path directory;
+        public MemoryStore store = new MemoryStore();
+        public Path directory;
         PoolIdentity pool = IDENTITY;
-        RaftConsensus consensus;
+        public RaftConsensus consensus;
         /** While set, this member's log writes fail, as on a full disk. */
         final AtomicBoolean logFailing = new AtomicBoolean();
 
         /** How long this member's machine has been suspended, as its clocks see it. */
         final AtomicLong sleptMillis = new AtomicLong();
 
-        final Map<Integer, RegisterMachine> machines = new HashMap<>();
+        public final Map<Integer, RegisterMachine> machines = new HashMap<>();
 
         Member(int number, Path directory, int port) {
             this.number = number;
@@ -62,16 +65,16 @@ final class Pool implements AutoCloseable {
             address = host + ":" + port;
         }
 
-        String ip() {
+        public String ip() {
             return ip;
         }
 
-        Replica replica(int group) {
+        public Replica replica(int group) {
             return consensus.replica(group).orElseThrow();
         }
     }
 
-    final List<Member> members = new ArrayList<>();
+    public final List<Member> members = new ArrayList<>();
 
     /** The addresses of the members that start as learners. */
     List<String> learners = List.of();
@@ -79,7 +82,7 @@ final class Pool implements AutoCloseable {
     private final int groups;
     private final long purgeEntries;
 
-    Pool(Path directory, int size, int groups, long purgeEntries) throws IOException {
+    public Pool(Path directory, int size, int groups, long purgeEntries) throws IOException {
         this.groups = groups;
         this.purgeEntries = purgeEntries;
         for (int i = 0; i < size; i++) {
@@ -87,16 +90,16 @@ final class Pool implements AutoCloseable {
         }
     }
 
-    List<String> addresses() {
+    public List<String> addresses() {
         return members.stream().map(member -> member.address).toList();
     }
 
-    Pool startAll() {
+    public Pool startAll() {
         members.forEach(member -> start(member, addresses()));
         return this;
     }
 
-    void start(Member member, List<String> voters) {
+    public void start(Member member, List<String> voters) {
         RaftSettings settings = new RaftSettings(
                 member.directory, member.ip(), member.host, member.port, 500, 512, purgeEntries, 1L << 40, 100);
         member.consensus = new RaftConsensus(
@@ -113,22 +116,22 @@ final class Pool implements AutoCloseable {
     }
 
     /** Kills a member as {@code kill -9} would; its store loses all unflushed data. */
-    void kill(Member member) {
+    public void kill(Member member) {
         member.consensus.kill();
         member.consensus = null;
         member.store = member.store.crashed();
     }
 
-    void wipe(Member member) throws IOException {
+    public void wipe(Member member) throws IOException {
         DirectoryTrees.delete(member.directory);
         member.store = new MemoryStore();
     }
 
-    List<Member> running() {
+    public List<Member> running() {
         return members.stream().filter(member -> member.consensus != null).toList();
     }
 
-    Member leader(int group) {
+    public Member leader(int group) {
         return await().atMost(PATIENCE)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
@@ -137,7 +140,7 @@ final class Pool implements AutoCloseable {
                 .getFirst();
     }
 
-    Member follower(int group) {
+    public Member follower(int group) {
         Member leader = leader(group);
         return running().stream().filter(member -> member != leader).findFirst().orElseThrow();
     }
@@ -160,18 +163,18 @@ final class Pool implements AutoCloseable {
     }
 
     /** Retries the proposal on the current leader until it is applied. */
-    void put(int group, String key, String value) {
+    public void put(int group, String key, String value) {
         await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> propose(leader(group), group, key + "=" + value) instanceof Replica.Applied);
     }
 
-    void putMany(int group, int from, int to) {
+    public void putMany(int group, int from, int to) {
         IntStream.range(from, to).forEach(i -> put(group, "k" + i, "v" + i));
     }
 
-    void awaitEqualContent(int group) {
+    public void awaitEqualContent(int group) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(running().stream()
                                 .map(member -> member.machines.get(group).content())

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
+import dev.tepui.storage.group.consensus.raft.replica.RaftReplica;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.task.OperationalException;
 import dev.tepui.testing.IntegrationTest;

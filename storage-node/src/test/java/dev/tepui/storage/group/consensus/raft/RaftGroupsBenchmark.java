@@ -8,6 +8,7 @@ import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.testing.Ports;
 import java.io.BufferedReader;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
 import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftThreads;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
@@ -29,7 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>{@code /=1 VOTER,VOTER,…} splits the group, and group 1 gets the keys from "m" on. The reply is the position of
  * the split.
  */
-final class RegisterMachine implements StateMachine {
+public final class RegisterMachine implements StateMachine {
     private static final byte[] FIRST = {0};
     private static final byte[] LAST = {(byte) 0xFF};
 
@@ -45,8 +46,8 @@ final class RegisterMachine implements StateMachine {
 
     volatile String skippedCommand;
     volatile RuntimeException failWith;
-    volatile RuntimeException failExportWith;
-    volatile boolean hasFailedExport;
+    public volatile RuntimeException failExportWith;
+    public volatile boolean hasFailedExport;
     volatile boolean replayable = true;
     volatile int imports;
 
@@ -57,12 +58,12 @@ final class RegisterMachine implements StateMachine {
     final Queue<String> arrived = new ConcurrentLinkedQueue<>();
 
     /** The size of the largest command that was applied in the Raft loop. */
-    volatile int largestBytesInLoop;
+    public volatile int largestBytesInLoop;
 
     /** The applied position when it became the leader. */
     volatile Position ledFrom;
 
-    RegisterMachine(Store store, int group) {
+    public RegisterMachine(Store store, int group) {
         this.store = store;
         this.group = group;
         this.prefix = group + "/";
@@ -70,7 +71,7 @@ final class RegisterMachine implements StateMachine {
         applied = stored == null ? new Position(0, 0) : parse(new String(stored, UTF_8));
     }
 
-    String read(String key) {
+    public String read(String key) {
         byte[] value = store.get(Family.ITEMS, bytes(prefix + key));
         return value == null ? null : new String(value, UTF_8);
     }

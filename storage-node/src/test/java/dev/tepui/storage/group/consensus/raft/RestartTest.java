@@ -3,6 +3,7 @@ package dev.tepui.storage.group.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.raft.Pool.Member;
+import dev.tepui.storage.group.consensus.raft.replica.RaftReplica;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;

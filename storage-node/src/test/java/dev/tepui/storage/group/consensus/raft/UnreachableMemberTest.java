@@ -5,6 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import dev.tepui.storage.group.consensus.Messenger;
+import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
+import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
+import dev.tepui.storage.group.consensus.raft.transport.HandshakeVerifier;
+import dev.tepui.storage.group.consensus.raft.transport.MemberConnector;
+import dev.tepui.storage.group.consensus.raft.transport.MemberConnectorTest;
+import dev.tepui.storage.group.consensus.raft.transport.RaftMessenger;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.Ports;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import dev.tepui.storage.background.migration.source.stream.StreamApi.ListedShar
 import dev.tepui.storage.background.migration.source.stream.StreamApi.RecordPage;
 import dev.tepui.storage.background.migration.source.stream.StreamApi.ShardPage;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.task.RetryTracker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +52,7 @@ final class PollingFollower implements StreamFollower {
     private final Queue<ShardCursor> quiet = new PriorityQueue<>(BY_DUE_TIME);
     private final Queue<ShardCursor> busy = new PriorityQueue<>(BY_DUE_TIME);
     private final BlockingQueue<Runnable> responses = new LinkedBlockingQueue<>();
-    private final RetryState listingRetries = new RetryState();
+    private final RetryTracker<SourceException> listingRetries = new RetryTracker<>();
     private List<SourceChange> changes = new ArrayList<>();
     private int inFlight;
     private int busyInFlight;

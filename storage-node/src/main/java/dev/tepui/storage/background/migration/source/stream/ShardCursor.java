@@ -5,6 +5,7 @@ import dev.tepui.storage.background.migration.source.SourceException;
 import dev.tepui.storage.background.migration.source.SourceException.Kind;
 import dev.tepui.storage.background.migration.source.stream.StreamApi.IteratorType;
 import dev.tepui.storage.background.migration.source.stream.StreamApi.RecordPage;
+import dev.tepui.storage.task.RetryTracker;
 import java.time.Duration;
 import java.util.List;
 
@@ -48,7 +49,7 @@ final class ShardCursor {
     private static final long VANISHED_MILLIS = 3_000;
 
     private final StreamOrigin origin;
-    private final RetryState retries = new RetryState();
+    private final RetryTracker<SourceException> retries = new RetryTracker<>();
 
     /** The request times of the last empty pages, as a ring. */
     private final long[] emptyMillis = new long[EMPTY_PAGES_AT_TIP];

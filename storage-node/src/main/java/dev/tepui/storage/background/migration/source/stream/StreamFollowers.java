@@ -7,6 +7,7 @@ import dev.tepui.storage.background.migration.source.stream.StreamApi.IteratorTy
 import dev.tepui.storage.background.migration.source.stream.StreamApi.ListedShard;
 import dev.tepui.storage.background.migration.source.stream.StreamApi.ShardPage;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.task.RetryTracker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -103,7 +104,7 @@ public final class StreamFollowers {
 
     /** A start takes a request for each shard, so it must survive occasional failures. */
     private <T> T retry(Supplier<T> request) {
-        RetryState retries = new RetryState();
+        RetryTracker<SourceException> retries = new RetryTracker<>();
         while (true) {
             try {
                 return request.get();

@@ -1,0 +1,82 @@
+package dev.tepui.e2e.bench.load;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Signs requests with Signature Version 4 like the SDKs, but in a few microseconds, so that the benchmark client stays
+ * cheap. Not thread-safe.
+ */
+public final class RequestSigner {
+    private static final String REGION = "us-east-1";
+    private static final String SIGNED = "content-type;host;x-amz-date;x-amz-target";
+    private static final String HMAC = "HmacSHA256";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final HexFormat HEX = HexFormat.of();
+
+    private final String keyId;
+    private final String secret;
+    private long second;
+    private String time;
+    private String day = "";
+    private Mac ofDay;
+
+    public RequestSigner(String keyId, String secret) {
+        this.keyId = keyId;
+        this.secret = secret;
+    }
+
+    /** The headers X-Amz-Date and Authorization of a request to the host {@code dynamodb}. */
+    String headers(String target, byte[] body) {
+        try {
+            refreshTimeAndKey();
+            String request = "POST\n/\n\ncontent-type:application/x-amz-json-1.0\nhost:dynamodb\nx-amz-date:" + time
+                    + "\nx-amz-target:" + target + "\n\n" + SIGNED + "\n" + sha256(body);
+            String scope = day + "/" + REGION + "/dynamodb/aws4_request";
+            String toSign = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n" + sha256(bytes(request));
+            return "X-Amz-Date: " + time + "\r\nAuthorization: AWS4-HMAC-SHA256 Credential=" + keyId + "/" + scope
+                    + ", SignedHeaders=" + SIGNED + ", Signature=" + HEX.formatHex(ofDay.doFinal(bytes(toSign)))
+                    + "\r\n";
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("SHA-256 is unavailable", impossible);
+        }
+    }
+
+    private void refreshTimeAndKey() throws GeneralSecurityException {
+        long now = System.currentTimeMillis() / 1_000;
+        if (now != second) {
+            second = now;
+            time = TIME.format(Instant.ofEpochSecond(now));
+            if (!time.startsWith(day) || day.isEmpty()) {
+                day = time.substring(0, 8);
+                byte[] key = bytes("AWS4" + secret);
+                for (String part : new String[] {day, REGION, "dynamodb", "aws4_request"}) {
+                    key = mac(key).doFinal(bytes(part));
+                }
+                ofDay = mac(key);
+            }
+        }
+    }
+
+    private static Mac mac(byte[] key) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance(HMAC);
+        mac.init(new SecretKeySpec(key, HMAC));
+        return mac;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String sha256(byte[] bytes) throws GeneralSecurityException {
+        return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    }
+}

@@ -1,0 +1,2 @@
+/** Measurement methods: profiles, warm-up and alternating turns. */
+package dev.tepui.e2e.bench.run;

@@ -1,0 +1,2 @@
+/** Starts, loads and observes the systems that benchmarks measure. */
+package dev.tepui.e2e.bench.system;

@@ -1,0 +1,84 @@
+package dev.tepui.operator.plan.access;
+
+import dev.tepui.crd.v1alpha1.Authentication;
+import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.desired.AccessFile;
+import dev.tepui.operator.desired.AccessSecret;
+import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.observe.ObservedAccess;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * The plan for a pool's client authentication: the settings for the members, and the keys to generate for clients.
+ * Pure.
+ *
+ * @param filled the client Secrets that get a key, with all their data
+ * @param settings the Secret for the members
+ * @param problems the Secrets that are invalid
+ */
+public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyProblem> problems) {
+    /** The audience that tokens for a pool must have. Tokens for the API server are not accepted. */
+    public static final String AUDIENCE = "tepui.dev";
+
+    /**
+     * Plans the access settings.
+     *
+     * @param remembered what the operator last wrote for a pool with this namespace and name
+     * @param random returns the given number of random bytes
+     */
+    public static AccessPlan of(
+            ObservedAccess observed, Optional<RememberedAccess> remembered, Instant now, IntFunction<byte[]> random) {
+        Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+        Optional<Secret> settings = observed.settings()
+                .or(() -> remembered
+                        .filter(last -> last.belongsTo(observed.pool()))
+                        .map(RememberedAccess::settings));
+        AccessFile known = settings.map(AccessSecret::fileIn).orElse(AccessFile.NONE);
+        SessionKeys sessions = known.sessionKeys().isEmpty()
+                ? SessionKeys.first(
+                        remembered
+                                .map(last -> last.inheritedBy(observed.pool(), now))
+                                .orElse(List.of()),
+                        second,
+                        random)
+                : SessionKeys.of(known.sessionKeys(), settings.flatMap(AccessSecret::sessionKeysSince), second, random);
+        ClientKeys clients = ClientKeys.of(observed, known.allKeys(), random);
+        AccessFile file = new AccessFile(
+                authentication(observed.pool()),
+                clients.keys().stream().filter(key -> key.account() == null).toList(),
+                sessions.keys(),
+                observed.issuer()
+                        .map(reported -> List.of(new AccessFile.Issuer(reported.issuer(), AUDIENCE, reported.keys())))
+                        .orElse(known.issuers()),
+                clients.keys().stream().filter(key -> key.account() != null).toList());
+        return new AccessPlan(
+                clients.filled(), AccessSecret.of(observed.pool(), file, sessions.since()), clients.problems());
+    }
+
+    /**
+     * The pool's authentication mode. It defaults to Observe, which admits all clients, as pools did before the field
+     * existed.
+     */
+    public static String authentication(StoragePool pool) {
+        return Objects.requireNonNullElse(pool.getSpec().getAuthentication(), Authentication.OBSERVE);
+    }
+
+    /**
+     * The mode that the operator writes into the spec of a new pool that specifies none. A bootstrapped pool already
+     * has clients, which a different default must not lock out.
+     *
+     * @param ofNewPools the default mode for new pools
+     */
+    public static Optional<String> initialAuthentication(StoragePool pool, String ofNewPools) {
+        boolean silent = pool.getSpec().getAuthentication() == null;
+        return silent && !Member.areBootstrapped(pool) && !Authentication.OBSERVE.equals(ofNewPools)
+                ? Optional.of(ofNewPools)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,2 @@
+/** Plans for Backup and BackupSchedule resources. */
+package dev.tepui.operator.plan.backup;

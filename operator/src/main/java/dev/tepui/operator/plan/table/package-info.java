@@ -1,0 +1,2 @@
+/** Plans for Table resources: definitions, restores and deletion. */
+package dev.tepui.operator.plan.table;

@@ -1,0 +1,123 @@
+package dev.tepui.storage.group.consensus.raft.transport;
+
+import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.CorruptedFrameException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * One message between members, in version 1 of SOFABolt's framing, which all releases use. On the wire, never change:
+ *
+ * <pre>
+ * 1 · type · command (2) · 1 · ID (4) · 1 · timeout of a request (4) or status of a response (2)
+ *   · name length (2) · header length (2) · content length (4) · name · header · content
+ * </pre>
+ *
+ * @param isRequest whether this is a request, as opposed to a response
+ * @param id identifies a request and its response within one connection
+ * @param message an {@link Envelope} or a JRaft message; null in a keepalive, and in a response with an error status
+ */
+record MemberFrame(boolean isRequest, int id, Object message) {
+    /** Above what a node sends: items of 400 KiB in batches, and log entries in batches of 512 KiB plus one. */
+    static final int CONTENT_BYTES_MAX = 32 << 20;
+
+    private static final int NAME_BYTES_MAX = 1024;
+    private static final int PROTOCOL = 1;
+    private static final int RESPONSE = 0;
+    private static final int REQUEST = 1;
+    private static final int KEEPALIVE_COMMAND = 0;
+    private static final int REQUEST_COMMAND = 1;
+    private static final int RESPONSE_COMMAND = 2;
+    private static final int REQUEST_HEAD_BYTES = 22;
+    private static final int RESPONSE_HEAD_BYTES = 20;
+    private static final byte[] EMPTY = {};
+
+    /** Earlier releases discard a request that has waited in their queues for longer than {@code timeoutMillis}. */
+    ByteBuf encode(int timeoutMillis) {
+        byte[] name = EMPTY;
+        byte[] content = EMPTY;
+        if (message instanceof Envelope envelope) {
+            name = Envelope.NAME.getBytes(StandardCharsets.US_ASCII);
+            content = envelope.encode();
+        } else if (message != null) {
+            name = message.getClass().getName().getBytes(StandardCharsets.US_ASCII);
+            content = ((Message) message).toByteArray();
+        }
+        byte[] header = message instanceof AppendEntriesRequest request ? header(request) : EMPTY;
+        int command = isRequest ? REQUEST_COMMAND : RESPONSE_COMMAND;
+        ByteBuffer head = ByteBuffer.allocate(REQUEST_HEAD_BYTES + name.length + header.length)
+                .put((byte) PROTOCOL)
+                .put((byte) (isRequest ? REQUEST : RESPONSE))
+                .putShort((short) (message == null ? KEEPALIVE_COMMAND : command))
+                .put((byte) 1)
+                .putInt(id)
+                .put((byte) 1);
+        if (isRequest) {
+            head.putInt(timeoutMillis);
+        } else {
+            head.putShort((short) 0);
+        }
+        head.putShort((short) name.length).putShort((short) header.length).putInt(content.length);
+        head.put(name).put(header);
+        return Unpooled.wrappedUnmodifiableBuffer(
+                Unpooled.wrappedBuffer(head.array(), 0, head.position()), Unpooled.wrappedBuffer(content));
+    }
+
+    /** Earlier releases select the replica's thread by this header. */
+    private static byte[] header(AppendEntriesRequest request) {
+        return AppendEntriesRequestHeader.newBuilder()
+                .setGroupId(request.getGroupId())
+                .setPeerId(request.getPeerId())
+                .setServerId(request.getServerId())
+                .build()
+                .toByteArray();
+    }
+
+    /**
+     * Consumes the next frame, or returns null if it has not arrived whole. It validates the lengths before their bytes
+     * arrive, so an unauthenticated client cannot make the member buffer more than one valid frame.
+     *
+     * @throws RuntimeException if the bytes are not a frame
+     */
+    static MemberFrame decode(ByteBuf in) {
+        int start = in.readerIndex();
+        if (in.readableBytes() < 2) {
+            return null;
+        }
+        int type = in.getByte(start + 1);
+        if (in.getByte(start) != PROTOCOL || (type != REQUEST && type != RESPONSE)) {
+            throw new CorruptedFrameException("unknown protocol");
+        }
+        int headBytes = type == REQUEST ? REQUEST_HEAD_BYTES : RESPONSE_HEAD_BYTES;
+        if (in.readableBytes() < headBytes) {
+            return null;
+        }
+        int nameBytes = in.getUnsignedShort(start + headBytes - 8);
+        int headerBytes = in.getUnsignedShort(start + headBytes - 6);
+        long contentBytes = in.getUnsignedInt(start + headBytes - 4);
+        if (nameBytes > NAME_BYTES_MAX || headerBytes > NAME_BYTES_MAX || contentBytes > CONTENT_BYTES_MAX) {
+            throw new CorruptedFrameException("oversized frame");
+        }
+        if (in.readableBytes() < headBytes + nameBytes + headerBytes + contentBytes) {
+            return null;
+        }
+        boolean hasFailed = type == RESPONSE && in.getShort(start + 10) != 0;
+        boolean isEmpty = hasFailed || in.getShort(start + 2) == KEEPALIVE_COMMAND;
+        int id = in.getInt(start + 5);
+        String name = in.skipBytes(headBytes).readString(nameBytes, StandardCharsets.US_ASCII);
+        ByteBuf content = in.skipBytes(headerBytes).readSlice((int) contentBytes);
+        return new MemberFrame(type == REQUEST, id, isEmpty ? null : parse(name, content));
+    }
+
+    private static Object parse(String name, ByteBuf content) {
+        return name.equals(Envelope.NAME)
+                ? Envelope.decode(content)
+                : ProtobufMsgFactory.newMessageByJavaClassName(name, ByteBufUtil.getBytes(content));
+    }
+}
