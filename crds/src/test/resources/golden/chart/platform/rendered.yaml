@@ -475,6 +475,10 @@ spec:
     - port: admin
       path: /metrics
       interval: 30s
+      # The members of a shared pool reveal their tenants only to a scrape with the key from their pod.
+      relabelings:
+        - sourceLabels: [__meta_kubernetes_pod_annotation_tepui_dev_metrics_key]
+          targetLabel: __param_key
 ---
 # Source: tepui/templates/servicemonitor.yaml
 apiVersion: monitoring.coreos.com/v1

@@ -89,7 +89,7 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final String ADAPTER_CLASSES = "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient"
-            + "|RuntimeApiServer|RuntimeConnection|RequestTracer";
+            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =

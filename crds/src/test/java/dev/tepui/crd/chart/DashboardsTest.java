@@ -101,7 +101,8 @@ class DashboardsTest {
                     assertThat(source.path("type").asText()).isEqualTo("prometheus");
                 });
         Set<String> variables = new HashSet<>(dashboard.at("/templating/list").findValuesAsText("name"));
-        variables.addAll(Set.of("__rate_interval", "__range"));
+        // $1 is a group of label_replace, which Grafana leaves alone.
+        variables.addAll(Set.of("__rate_interval", "__range", "1"));
         assertThat(dashboard.findValuesAsText("expr"))
                 .isNotEmpty()
                 .allSatisfy(expression -> assertThat(
@@ -151,7 +152,7 @@ class DashboardsTest {
         if (query.matches(".*_seconds(_sum|_bucket)?\\{.*")) {
             return "s";
         }
-        if (query.contains(" / ")) {
+        if (query.contains(" / ") || query.contains("_share")) {
             return "percentunit";
         }
         if (query.matches(".*(rate\\(|_units).*")) {

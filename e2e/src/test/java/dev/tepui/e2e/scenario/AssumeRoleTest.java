@@ -60,7 +60,8 @@ class AssumeRoleTest {
                 """);
         tenant.grant(
                 "backend",
-                "{apiGroups: [''], resources: [serviceaccounts], resourceNames: [customer], verbs: [assume, tag-session]}");
+                "{apiGroups: [''], resources: [serviceaccounts], resourceNames: [customer], "
+                        + "verbs: [assume, tag-session]}");
         backend = await().atMost(PATIENCE).ignoreExceptions().until(() -> tenant.key("backend"), key -> {
             try (StsClient sts = sts(key)) {
                 return sts.getCallerIdentity().arn().contains(".backend/");

@@ -92,7 +92,7 @@ public final class PoolStatusOf {
                 shape.runningZones().stream().map(zone -> zone(observed, zone)).toList());
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
         status.setObservedGeneration(pool.getMetadata().getGeneration());
-        List<Fact> facts = facts(observed, plan, outcome, transferLeadership);
+        List<Fact> facts = facts(observed, plan, outcome, transferLeadership, now);
         new GrowthBlockedFact(observed, plan, conditionsBefore(pool), now)
                 .compute(outcome)
                 .ifPresent(facts::add);
@@ -211,9 +211,9 @@ public final class PoolStatusOf {
     }
 
     private static List<Fact> facts(
-            ObservedPool observed, PoolPlan plan, PoolOutcome outcome, boolean transferLeadership) {
+            ObservedPool observed, PoolPlan plan, PoolOutcome outcome, boolean transferLeadership, Instant now) {
         List<Fact> facts = new ArrayList<>();
-        Fact found = ready(observed, plan);
+        Fact found = ServingFact.allowingFirstElection(ready(observed, plan), observed.pool(), now);
         Fact ready = Optional.of(found)
                 .filter(fact -> transferLeadership && ServingFact.mayBeElection(fact))
                 .flatMap(fact -> Conditions.factOf(conditionsBefore(observed.pool()), ConditionType.READY))

@@ -41,12 +41,12 @@ final class QuotaStatusOf {
         return Optional.ofNullable(state.tenant())
                 .filter(tenant -> tenant.limits().bytes() > 0
                         && tenant.bytes() >= tenant.limits().bytes())
-                .map(
-                        tenant -> Fact.isTrue(
-                                ConditionType.QUOTA_EXCEEDED,
-                                ConditionReason.STORAGE_QUOTA_REACHED,
-                                "The namespace has reached its storage quota of "
-                                        + tenant.limits().bytes()
-                                        + " bytes, so writes that add data fail. Delete items or tables, or ask the pool's owner to raise the quota."));
+                .map(tenant -> Fact.isTrue(
+                        ConditionType.QUOTA_EXCEEDED,
+                        ConditionReason.STORAGE_QUOTA_REACHED,
+                        "The namespace has reached its storage quota of "
+                                + tenant.limits().bytes()
+                                + " bytes, so writes that add data fail. Delete items or tables, "
+                                + "or ask the pool's owner to raise the quota."));
     }
 }

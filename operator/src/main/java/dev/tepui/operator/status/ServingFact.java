@@ -2,12 +2,15 @@ package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
+import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.pool.PoolPlan;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Computes the Ready condition of a pool from the reports of its members. */
 final class ServingFact {
+    /** From the creation of a pool, so it includes pulling the image and provisioning the volumes. */
+    private static final Duration BOOTSTRAP_MAX = Duration.ofMinutes(5);
+
     private ServingFact() {}
 
     /** The condition of a bootstrapped pool. */
@@ -83,6 +89,22 @@ final class ServingFact {
                 ? List.of()
                 : List.of("If a volume is on a node that will not return, run: kubectl tepui replace --namespace "
                         + names.namespace() + " --pool " + names.name() + " " + String.join(" ", stranded));
+    }
+
+    /** The first elections of a new pool belong to its bootstrap, and are no reason for a warning unless they last. */
+    static Fact allowingFirstElection(Fact found, StoragePool pool, Instant now) {
+        boolean isBootstrapping = mayBeElection(found)
+                && pool.getStatus() != null
+                && Conditions.factOf(pool.getStatus().getConditions(), ConditionType.READY)
+                        .filter(before -> before.reason() == ConditionReason.FORMING)
+                        .isPresent()
+                && Instant.parse(pool.getMetadata().getCreationTimestamp())
+                        .plus(BOOTSTRAP_MAX)
+                        .isAfter(now);
+        return isBootstrapping
+                ? Fact.isFalse(
+                        ConditionType.READY, ConditionReason.FORMING, "The members are electing their first leaders.")
+                : found;
     }
 
     /** Whether a leader election causes this fact for a few seconds. */

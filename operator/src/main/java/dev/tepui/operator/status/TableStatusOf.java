@@ -348,7 +348,8 @@ public final class TableStatusOf {
                         ConditionType.READY,
                         ConditionReason.ACTIVE,
                         QuotaStatusOf.exceeded(state).isPresent()
-                                ? "The table serves reads and deletions, but the namespace has reached its storage quota."
+                                ? "The table serves reads and deletions, but "
+                                        + "the namespace has reached its storage quota."
                                 : "The table serves requests."));
     }
 

@@ -316,7 +316,8 @@ public final class JobScheduler implements Worker {
                             failingMillis, parts.needsSplit().getAsBoolean())
                     ? new JobFailedException(
                             Job.Failure.QUOTA_EXCEEDED,
-                            "The job has waited an hour for the storage quota, and was aborted because it kept the pool from"
+                            "The job has waited an hour for the storage quota, "
+                                    + "and was aborted because it kept the pool from"
                                     + " growing. Start it again when the namespace has room",
                             failure)
                     : null;

@@ -24,6 +24,13 @@ import org.slf4j.LoggerFactory;
  * Reconciles the Raft membership of the groups that this node leads with the placement. A moving group gains its new
  * members and loses the former ones, step by step ({@link MemberChange}). The catalogue gets its configured learners.
  *
+ * <ol>
+ *   <li><b>Read</b> the latest placement, because a stale one would undo a finished move.
+ *   <li><b>Add</b> a new member, which first receives a Raft snapshot.
+ *   <li><b>Remove</b> the member that it replaces. A leader transfers its leadership instead, and the next one goes on.
+ *   <li><b>Record</b> the arrival in the catalogue when the voters equal the placement.
+ * </ol>
+ *
  * <p>The mover is stateless. Every step is derived from the placement and the group's voters, so a new leader can
  * resume after a failover. It makes one change per group at a time. Thread-safe.
  */

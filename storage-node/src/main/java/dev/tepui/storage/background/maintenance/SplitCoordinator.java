@@ -25,11 +25,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plans and performs group splits. A group's leader plans a split when the pool has too few groups
- * ({@link SplitPolicy}) and all members of the group are available, because an unavailable member cannot help the new
- * group until that group has a leader. The leader also performs every planned split of its group: it prepares and
- * splits the group, starts an election on its own replica of the new group, and reports to the catalogue once the new
- * group responds.
+ * Plans and performs group splits. The <i>parent</i> keeps the lower hashes, and the <i>child</i> is the new group. The
+ * parent's leader takes these steps:
+ *
+ * <ol>
+ *   <li><b>Plan</b> the split in the catalogue, if {@link SplitPolicy} wants one and all voters are available. An
+ *       unavailable member cannot help the child until the child has a leader.
+ *   <li><b>Prepare</b> the child's state in small log entries, so that the split itself is brief.
+ *   <li><b>Split</b> with one log entry, once the parent has no transaction in flight.
+ *   <li><b>Start</b> an election on the local replica of the child, and wait until the child responds.
+ *   <li><b>Finish</b> the split in the catalogue, which routes the child's hashes to it.
+ * </ol>
  *
  * <p>The coordinator is stateless. The plan is stored in the placement and every step is idempotent, so a new leader
  * can resume after a failover. See docs/decisions/sharding.md.

@@ -18,9 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This member's part in forced recoveries. It carries out a plan that includes it, and it polls the other members for a
- * recovery that it has missed. Such a member is isolated at once, and discards its data when a peer reports that the
- * recovery has finished. See docs/decisions/membership.md.
+ * This member's part in forced recoveries. A <i>plan</i> names one <i>survivor</i> for each group without quorum, and
+ * begins a new <i>epoch</i>. Members of different epochs exchange no messages. See docs/decisions/membership.md.
+ *
+ * <ol>
+ *   <li><b>Validate</b> the plan: it includes this member, and the replicas that must survive here are stalled.
+ *   <li><b>Record</b> the plan. The member is isolated from then on, and resumes here after a crash.
+ *   <li><b>Reset</b> the replicas with {@link ReplicaReset}, and end the isolation.
+ *   <li><b>Forget</b> the plan when the catalogue shows that the tables have been repaired.
+ * </ol>
+ *
+ * <p>The member also polls its peers for an epoch that it has missed. It is then isolated at once, and is fenced when a
+ * peer reports that the recovery has finished. Only then does it discard its data.
  */
 public final class ForcedRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedRecovery.class);

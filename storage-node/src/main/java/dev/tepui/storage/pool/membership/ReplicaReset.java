@@ -14,6 +14,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out a recovery plan on this member's replicas, which {@link Membership} starts again afterwards. Runs on the
  * blocking thread, and can be repeated after a crash or a failure at any point.
+ *
+ * <ol>
+ *   <li><b>Stop</b> the replicas of all groups in the plan.
+ *   <li><b>Continue alone</b> in the groups that survive here: apply the whole log, and become the only voter.
+ *   <li><b>Continue alone</b> in each child that those logs have split off.
+ *   <li><b>Discard</b> the replicas whose survivor is another member.
+ * </ol>
  */
 record ReplicaReset(
         Member self,

@@ -90,7 +90,7 @@ class AdminServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        Path token = Files.writeString(root.resolve("token"), "s3cret\n");
+        AdminToken token = new AdminToken(Files.writeString(root.resolve("token"), "s3cret\n"), time);
         Placement alone = Placement.initial(MemberList.parse("a/127.0.0.1", 8010), 2);
         MemberList members = MemberList.parse("a/127.0.0.1,a/127.0.0.2", 8010);
         Placement placement = Placement.initial(members, 2).first().moving(0, 1);
@@ -113,15 +113,12 @@ class AdminServerTest {
         ServiceReadiness service = new ServiceReadiness(time::nowMillis);
         AdminRoutes routes = new AdminRoutes();
         new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry, () -> Tenants.NONE)
-                .register(routes, new AdminToken(token, time));
+                .register(routes, token);
         new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);
-        server = new AdminServer(
-                vertx,
-                routes,
-                new AdminServer.Guard(identity, new AdminToken(token, time), membership::poolId, TlsExample::state),
-                service);
+        AdminServer.Guard guard = new AdminServer.Guard(identity, token, membership::poolId, TlsExample::state);
+        server = new AdminServer(vertx, routes, guard, service);
         port = server.start("127.0.0.1", 0, null).toCompletableFuture().join().getFirst();
     }
 

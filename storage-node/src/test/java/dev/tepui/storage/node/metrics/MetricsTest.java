@@ -383,6 +383,11 @@ class MetricsTest {
         List.of(IdleMember.writePath(), IdleMember.indexMemory(), cache()).forEach(registry::register);
         new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
         List.of(new StoppedGroupMetrics(List::of), IdleMember.integrity()).forEach(registry::register);
+        checkValues();
+        checkDocumented();
+    }
+
+    private void checkValues() {
         assertThat(registry.getSampleValue(Metric.RAFT_LAG_ENTRIES.id(), new String[] {"group"}, new String[] {"3"}))
                 .isEqualTo(2.0);
         assertThat(registry.getSampleValue(
@@ -404,7 +409,6 @@ class MetricsTest {
         assertThat(registry.getSampleValue(
                         Metric.CERTIFICATE_EXPIRY_SECONDS.id(), new String[] {"use"}, new String[] {"api"}))
                 .isEqualTo(60.0);
-        checkDocumented();
     }
 
     @Test

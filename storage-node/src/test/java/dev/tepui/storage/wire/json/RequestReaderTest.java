@@ -121,8 +121,8 @@ class RequestReaderTest {
                 "PutItem | {\"Item\":\"x\"} | Unexpected field type",
                 "PutItem | {\"Item\":{\"a\":\"x\"}} | Unexpected value type in payload",
                 "PutItem | {\"Item\":{\"a\":{\"B\":12}}} | only base-64-encoded strings are convertible to bytes",
-                "PutItem | {\"Item\":{\"a\":{\"B\":\"YQ=\"}}} | Base64 encoded length is expected a multiple of 4 bytes "
-                        + "but found: 3",
+                "PutItem | {\"Item\":{\"a\":{\"B\":\"YQ=\"}}} | Base64 encoded length is expected a multiple of "
+                        + "4 bytes but found: 3",
                 "PutItem | {\"Item\":{\"a\":{\"B\":\"YR==\"}}} | Invalid last non-pad Base64 character dectected",
                 "PutItem | {\"Item\":{\"a\":{\"B\":\"!!!!\"}}} | Invalid Base64 character in a binary value",
                 "PutItem | {\"Item\":{\"a\":{\"BOOL\":\"x\"}}} | Unexpected token received from parser",

@@ -68,7 +68,8 @@ final class AssumeRole {
                     Code.VALIDATION_ERROR,
                     caller.session().equals(caller.accessKeyId())
                             ? "The requested DurationSeconds exceeds the MaxSessionDuration set for this role."
-                            : "The requested DurationSeconds exceeds the 1 hour session limit for roles assumed by role chaining.");
+                            : "The requested DurationSeconds exceeds the 1 hour session limit "
+                                    + "for roles assumed by role chaining.");
         }
     }
 

@@ -55,9 +55,8 @@ final class SessionTags {
                     "The tag key " + key + " is reserved. Use a key that begins with neither kubernetes- nor aws:");
         }
         if (earlier.stream().anyMatch(tag -> tag.key().equalsIgnoreCase(key))) {
-            throw invalid(
-                    "Duplicate tag keys found: " + key
-                            + ". Tag keys are case insensitive, and a transitive tag of an earlier session cannot be replaced.");
+            throw invalid("Duplicate tag keys found: " + key + ". Tag keys are case insensitive, "
+                    + "and a transitive tag of an earlier session cannot be replaced.");
         }
     }
 

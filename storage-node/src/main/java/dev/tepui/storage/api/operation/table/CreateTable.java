@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.operation.table;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -11,12 +13,14 @@ import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletionStage;
 
 /** CreateTable: declares a table, through the operator where there is one. */
 public final class CreateTable implements Operation {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final Provisioning provisioning;
     private final TableDescription description;
     private final PoolVersion poolVersion;
@@ -56,12 +60,15 @@ public final class CreateTable implements Operation {
 
     /** The request with the table's name instead of its ARN. */
     private static byte[] withName(Call call, String name) {
-        return name.equals(call.request().string("TableName"))
-                ? call.body()
-                : new JsonObject(Buffer.buffer(call.body()))
-                        .put("TableName", name)
-                        .toBuffer()
-                        .getBytes();
+        if (name.equals(call.request().string("TableName"))) {
+            return call.body();
+        }
+        try {
+            return JSON.writeValueAsBytes(
+                    JSON.readValue(call.body(), ObjectNode.class).put("TableName", name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot parse a validated request", e);
+        }
     }
 
     private static void checkWarmThroughput(TableDefinition definition) {

@@ -31,7 +31,8 @@ final class S3Errors {
         if (response instanceof StsException && response.statusCode() < 500 && !response.isThrottlingException()) {
             return new Diagnosis(
                     Kind.CREDENTIALS,
-                    "STS issues no credentials for the members' ServiceAccount; check the trust policy of its IAM role");
+                    "STS issues no credentials for the members' ServiceAccount; "
+                            + "check the trust policy of its IAM role");
         }
         if (response.statusCode() == 507 || code.contains("Quota") || code.contains("StorageFull")) {
             return new Diagnosis(Kind.FULL, "the store is full; add capacity or raise the quota");

@@ -2,7 +2,6 @@ package dev.tepui.storage.group.consensus.raft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
@@ -13,7 +12,6 @@ import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.consensus.raft.health.DiskFailover;
 import dev.tepui.storage.group.consensus.raft.health.DiskMonitor;
 import dev.tepui.storage.group.consensus.raft.jraft.ClosureExecutor;
-import dev.tepui.storage.group.consensus.raft.jraft.JRaftFields;
 import dev.tepui.storage.group.consensus.raft.jraft.JRaftOptions;
 import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
 import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
@@ -30,6 +28,7 @@ import dev.tepui.storage.group.consensus.raft.log.SyncedPositions;
 import dev.tepui.storage.group.consensus.raft.replica.GroupServices;
 import dev.tepui.storage.group.consensus.raft.replica.JRaftStateMachine;
 import dev.tepui.storage.group.consensus.raft.replica.LogPurge;
+import dev.tepui.storage.group.consensus.raft.replica.NodeStarter;
 import dev.tepui.storage.group.consensus.raft.replica.RaftReplica;
 import dev.tepui.storage.group.consensus.raft.replica.SuspendDetector;
 import dev.tepui.storage.group.consensus.raft.snapshot.DownloadThrottle;
@@ -40,7 +39,6 @@ import dev.tepui.storage.group.consensus.raft.transport.HandshakeVerifier;
 import dev.tepui.storage.group.consensus.raft.transport.MemberConnections;
 import dev.tepui.storage.group.consensus.raft.transport.MemberConnector;
 import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
-import dev.tepui.storage.group.consensus.raft.transport.PromptRpcClient;
 import dev.tepui.storage.group.consensus.raft.transport.RaftMessenger;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
@@ -88,7 +86,7 @@ public final class RaftConsensus implements Consensus {
     private static final int STORAGE_THREADS = 4;
 
     private final RaftSettings settings;
-    private final GroupServices.Logs logs;
+    private final NodeStarter starter;
     private final LogStore store;
     private final LogWriter writer;
     private final StoredIdentities identities;
@@ -140,7 +138,6 @@ public final class RaftConsensus implements Consensus {
             LongSupplier wallMillis,
             DamageReports reports) {
         this.settings = settings;
-        this.logs = logs;
         suspendDetector = new SuspendDetector(settings.electionTimeoutMs(), System::nanoTime, wallMillis);
         store = LogStore.open(
                 settings.directory().resolve("log"), SyncedPositions.currentBootId(), settings.ring(), reports);
@@ -167,6 +164,7 @@ public final class RaftConsensus implements Consensus {
             store.close();
             throw e;
         }
+        starter = new NodeStarter(settings, store, logs, connector, exports());
         diskFailover = new DiskFailover(port.endpoint(), replicas.values(), connector);
         port.intercept(diskFailover::respond);
         purge = new LogPurge(settings, store, replicas.values(), verification::verifySnapshot);
@@ -246,9 +244,6 @@ public final class RaftConsensus implements Consensus {
                     Replica.nameOf(spec.group()) + " cannot start: its Raft log has lost entries or votes", null);
         }
         int identity = identities.establishForReplica(spec);
-        if (followsOneVoter(spec)) {
-            dropFromLastApplied(spec);
-        }
         RaftReplica replica = new RaftReplica(spec.group(), identity, settings, messenger, suspendDetector);
         JRaftStateMachine machine = new JRaftStateMachine(spec.group(), spec.stateMachine(), storageThreads, replica);
         PeerId self = new PeerId(port.endpoint(), identity);
@@ -257,70 +252,11 @@ public final class RaftConsensus implements Consensus {
         ExportingSnapshotStorage.Sources sources = new ExportingSnapshotStorage.Sources(
                 machine, storageThreads, snapshotLimits, new DownloadThrottle(snapshotLimits.space()));
         replica.attach(node, sources, commitLatency);
-        if (!initialize(node, options(spec, replica, sources))) {
-            node.shutdown();
-            StoreException rejected = store.failure();
-            String reason = rejected != null ? rejected.getMessage() : machine.failure();
-            throw new StoreException(
-                    Replica.nameOf(spec.group()) + " cannot start"
-                            + (reason == null ? "; see the member's log" : ": " + reason),
-                    rejected,
-                    rejected != null && rejected.unwritable());
-        }
-        JRaftFields.stopReadScanner(node);
+        starter.start(node, spec, replica, sources);
         writer.serve(node, GroupServices.of(node).log());
         replicas.put(spec.group(), replica);
         replica.onMembers(node.getCurrentConf());
         return replica;
-    }
-
-    /**
-     * At startup, JRaft treats the whole log of a single-voter group as committed, even on learners. It then applies
-     * nothing until another entry is committed, which may never happen (1.4.1, {@code initBallotBox}).
-     */
-    private boolean followsOneVoter(GroupSpec spec) {
-        return spec.voters().size() == 1
-                && !spec.voters().getFirst().equals(port.endpoint().toString());
-    }
-
-    /** Truncates the log from the last applied entry. The leader resends it, which supplies the new commit. */
-    private void dropFromLastApplied(GroupSpec spec) {
-        long kept = Math.max(0, spec.stateMachine().applied().index() - 1);
-        if (!new GroupLogStorage(store, spec.group()).truncateSuffix(kept)) {
-            throw new StoreException(
-                    Replica.nameOf(spec.group()) + " cannot start: its log is not writable", store.failure(), true);
-        }
-    }
-
-    /**
-     * A single-member group votes for itself at once. If that vote cannot be written, JRaft fails on its own
-     * inconsistent state.
-     */
-    private boolean initialize(NodeImpl node, NodeOptions options) {
-        try {
-            return node.init(options);
-        } catch (IllegalArgumentException stumbled) {
-            if (store.failure() == null) {
-                throw stumbled;
-            }
-            LOG.debug("cannot start a replica", stumbled);
-            return false;
-        }
-    }
-
-    private NodeOptions options(GroupSpec spec, RaftReplica replica, ExportingSnapshotStorage.Sources sources) {
-        NodeOptions options = JRaftOptions.node(settings);
-        if (replica.identity() == PeerIds.BOOTSTRAPPER) {
-            options.setInitialConf(PeerIds.bootstrappers(spec.voters(), spec.learners()));
-        }
-        options.setFsm(replica.machine());
-
-        PromptRpcClient.Peers peers = new PromptRpcClient.Peers(connector, replica.followers(), replica::participation);
-        options.setServiceFactory(new GroupServices(logs, store, peers, exports(), sources));
-        options.setLogUri("shared");
-        options.setRaftMetaUri("shared");
-        options.setSnapshotUri(settings.snapshots(spec.group()).toString());
-        return options;
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
+/** Also provides a connector for the tests of other packages. */
 public class MemberConnectorTest {
     /** Creates the connector of a member that runs nothing else. */
     public static MemberConnector connector(PoolIdentity pool) {
