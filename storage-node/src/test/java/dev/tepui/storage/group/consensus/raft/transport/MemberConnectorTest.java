@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@IntegrationTest
 /** Also provides a connector for the tests of other packages. */
+@IntegrationTest
 public class MemberConnectorTest {
     /** Creates the connector of a member that runs nothing else. */
     public static MemberConnector connector(PoolIdentity pool) {
