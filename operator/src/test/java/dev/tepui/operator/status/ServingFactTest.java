@@ -8,15 +8,19 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class ServingFactTest {
     private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
-    @ParameterizedTest
-    @CsvSource({"FORMING, 10, FORMING", "FORMING, 301, MEMBERS_NOT_READY", "SERVING, 10, MEMBERS_NOT_READY"})
-    void shouldCountOnlyTheFirstElectionAsBootstrap(ConditionReason before, int seconds, ConditionReason expected) {
+    @Test
+    void shouldCountOnlyTheFirstElectionAsBootstrap() {
+        assertThat(reasonAfter(ConditionReason.FORMING, 10)).isEqualTo(ConditionReason.FORMING);
+        assertThat(reasonAfter(ConditionReason.FORMING, 301)).isEqualTo(ConditionReason.MEMBERS_NOT_READY);
+        assertThat(reasonAfter(ConditionReason.SERVING, 10)).isEqualTo(ConditionReason.MEMBERS_NOT_READY);
+    }
+
+    private static ConditionReason reasonAfter(ConditionReason before, int seconds) {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setCreationTimestamp(CREATED.toString());
         pool.setStatus(new StoragePoolStatus());
@@ -25,7 +29,7 @@ class ServingFactTest {
         Fact ready = ServingFact.allowingFirstElection(
                 notReady(ConditionReason.MEMBERS_NOT_READY), pool, CREATED.plusSeconds(seconds));
 
-        assertThat(ready.reason()).isEqualTo(expected);
+        return ready.reason();
     }
 
     private static Fact notReady(ConditionReason reason) {

@@ -9,6 +9,8 @@ import dev.tepui.admin.TenantEntry.State;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import dev.tepui.operator.observe.ObservedTenants;
 import dev.tepui.operator.plan.pool.PoolDeletion;
@@ -155,6 +157,16 @@ class TenantPlanTest {
                 .containsExactly("shop Active old");
         assertThat(states(plan(ALL, holding("web", "earlier", State.RECOVERED, 1))))
                 .containsExactly("shop Active", "web Recovered old");
+    }
+
+    @Test
+    void shouldReportThatANewPoolIsStarting() {
+        Tenancy shop = new Tenancy(new PoolNames("platform", "shared"), "shop");
+
+        assertThat(TenantAdmission.obstacle(shop, Optional.of(pool(ALL)), Optional.empty())
+                        .orElseThrow()
+                        .message())
+                .endsWith("admits this namespace when it has started.");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.tepui.storage.api.dax.value.UnknownListException;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.placement.Groups;
@@ -162,6 +163,19 @@ class CatalogueAttributeListsTest {
         assertRejects(() -> lists.number(last), ApiError.Type.VALIDATION, "too many different sets of attribute names");
         assertThat(new CatalogueAttributeLists(pool, pool).number(NAMES)).isEqualTo(number);
         assertThat(known(() -> lists.number(List.of("small")))).isNotEqualTo(number);
+    }
+
+    @Test
+    void shouldLeaveRoomForOtherTenants() {
+        long number = known(() -> lists.number(ofTenant("111111111111", "first")));
+
+        assertRejects(
+                () -> lists.number(ofTenant("111111111111", "second")), ApiError.Type.VALIDATION, "too many different");
+        assertThat(known(() -> lists.number(ofTenant("222222222222", "first")))).isNotEqualTo(number);
+    }
+
+    private static List<String> ofTenant(String account, String name) {
+        return List.of(new Account(account).qualify(name), "x".repeat(600_000));
     }
 
     /** A lookup may follow a write, so the error must not claim that nothing changed. */

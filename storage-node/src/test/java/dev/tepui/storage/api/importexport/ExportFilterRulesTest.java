@@ -1,8 +1,12 @@
 package dev.tepui.storage.api.importexport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +58,18 @@ class ExportFilterRulesTest {
 
         assertThat(exportWithValueOf(400_000)).contains("LimitExceededException");
         assertThat(exportWithValueOf(10_000)).contains("IN_PROGRESS");
+    }
+
+    @Test
+    void shouldLetATenantTakeOnlyAsMuchAsItLeavesToOthers() {
+        Catalogue empty = server.pool().current();
+        Account tenant = new Account("111111111111");
+
+        assertThatNoException().isThrownBy(() -> ExportFilterRules.checkRoom(empty, tenant, "v".repeat(4 << 20)));
+        assertThatNoException()
+                .isThrownBy(() -> ExportFilterRules.checkRoom(empty, Account.OWNER, "v".repeat(5 << 20)));
+        assertThatThrownBy(() -> ExportFilterRules.checkRoom(empty, tenant, "v".repeat(5 << 20)))
+                .hasMessageContaining("for all tenants together");
     }
 
     private String exportWithValueOf(int length) {
