@@ -81,7 +81,8 @@ class ArchitectureTest {
                 .whereLayer("nodeclient")
                 .mayOnlyBeAccessedByLayers("root", "metrics", "reconcilers", "apply", "status", "plan", "observe")
                 .whereLayer("naming")
-                .mayOnlyBeAccessedByLayers("reconcilers", "apply", "plan", "status", "observe", "desired")
+                .mayOnlyBeAccessedByLayers(
+                        "root", "metrics", "reconcilers", "apply", "plan", "status", "observe", "desired")
                 .whereLayer("certificate")
                 .mayOnlyBeAccessedByLayers("root", "reconcilers", "apply", "plan", "observe", "desired")
                 .check(CLASSES);

@@ -3,7 +3,7 @@ package dev.tepui.cli.kubernetes;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.FailureText;
 import dev.tepui.cli.manifest.Names;
-import dev.tepui.cli.serve.Sockets;
+import dev.tepui.cli.socket.Sockets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.tepui.cli.serve;
 
+import dev.tepui.cli.socket.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,12 +1,12 @@
 package dev.tepui.e2e.bench;
 
 import dev.tepui.e2e.bench.chart.ResultFiles;
-import dev.tepui.e2e.bench.run.Comparison;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.scenario.AcceleratorCosts;
 import dev.tepui.e2e.bench.scenario.BackupCosts;
 import dev.tepui.e2e.bench.scenario.BulkPutCosts;
 import dev.tepui.e2e.bench.scenario.CellScaling;
+import dev.tepui.e2e.bench.scenario.Comparison;
 import dev.tepui.e2e.bench.scenario.DataSizeScaling;
 import dev.tepui.e2e.bench.scenario.DiskLatencies;
 import dev.tepui.e2e.bench.scenario.Freshness;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench.report;
 
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.SmallClient;
+import dev.tepui.e2e.bench.system.Measurement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.tepui.e2e.bench.report;
 
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.EtcdCluster;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Targets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench.report;
 
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.Measurement;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

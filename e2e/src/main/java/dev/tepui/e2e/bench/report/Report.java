@@ -1,7 +1,7 @@
 package dev.tepui.e2e.bench.report;
 
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.system.IdleUsage;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.tepui.e2e.bench.report;
 
-import dev.tepui.e2e.bench.run.Measurement;
+import dev.tepui.e2e.bench.system.Measurement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

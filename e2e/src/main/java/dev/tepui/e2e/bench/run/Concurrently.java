@@ -6,10 +6,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** Runs a blocking part of a benchmark on its own thread. */
 public final class Concurrently {
+    /** Work that blocks. */
+    @FunctionalInterface
+    public interface Task<T> {
+        T run() throws IOException;
+    }
+
     private Concurrently() {}
 
     /** Starts a task. The result fails if the task throws. */
-    public static <T> CompletableFuture<T> start(Contender.Turn<T> task) {
+    public static <T> CompletableFuture<T> start(Task<T> task) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

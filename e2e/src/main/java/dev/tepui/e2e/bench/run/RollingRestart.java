@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * Restarts each member of a target in turn under a steady load. As behind a Kubernetes Service, a member receives no
  * new requests from shortly before it stops until it is ready again.
  */
-final class RollingRestart {
+public final class RollingRestart {
     /** The time for a member's requests in flight to complete before it is stopped. */
     private static final Duration DRAIN = Duration.ofSeconds(1);
 
@@ -27,14 +27,14 @@ final class RollingRestart {
     private volatile List<InetSocketAddress> endpoints;
 
     /** {@code pause} is the time for which a restarted member serves requests before the next one stops. */
-    RollingRestart(ReplicatedTarget cluster, Duration pause) {
+    public RollingRestart(ReplicatedTarget cluster, Duration pause) {
         this.cluster = cluster;
         this.pause = pause;
         this.endpoints = cluster.target().addresses();
     }
 
     /** Returns the latencies and the number of failed requests. Blocks until all members have been restarted. */
-    LoadGenerator.Result run(Requests requests, int connections, double perSecond) throws IOException {
+    public LoadGenerator.Result run(Requests requests, int connections, double perSecond) throws IOException {
         LoadGenerator generator = new LoadGenerator(() -> endpoints, requests, requests.first());
         CompletableFuture<Void> restarts = CompletableFuture.runAsync(
                 this::restartAll,

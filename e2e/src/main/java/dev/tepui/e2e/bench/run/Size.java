@@ -70,6 +70,8 @@ public record Size(
         GRAPH
     }
 
+    public static final int MOST_CONNECTIONS = 64;
+
     private static final WarmUp UNTIL_SETTLED = new WarmUp(Duration.ofSeconds(3), Duration.ofSeconds(75));
     private static final WarmUp NEXT_TO_NOTHING = new WarmUp(Duration.ofMillis(100), Duration.ofMillis(100));
 
@@ -88,7 +90,7 @@ public record Size(
             UNTIL_SETTLED,
             Duration.ofSeconds(5),
             Duration.ofMinutes(1),
-            List.of(1, 16, Comparison.MOST_CONNECTIONS),
+            List.of(1, 16, MOST_CONNECTIONS),
             List.of(10_000L));
 
     /** Smoke test of {@link #FULL}. */
@@ -103,7 +105,7 @@ public record Size(
             new WarmUp(Duration.ofSeconds(8), Duration.ofSeconds(88)),
             Duration.ofSeconds(8),
             Duration.ofMinutes(1),
-            List.of(Comparison.MOST_CONNECTIONS),
+            List.of(MOST_CONNECTIONS),
             List.of(10_000L));
 
     /** Smoke test of {@link #TARGETS}. */
@@ -263,7 +265,7 @@ public record Size(
             UNTIL_SETTLED,
             Duration.ofSeconds(10),
             Duration.ofSeconds(10),
-            List.of(Comparison.MOST_CONNECTIONS),
+            List.of(MOST_CONNECTIONS),
             List.of(10_000L));
 
     /** Smoke test of {@link #SECURITY}. */
@@ -287,7 +289,7 @@ public record Size(
             UNTIL_SETTLED,
             Duration.ofSeconds(2),
             Duration.ofSeconds(2),
-            List.of(1, Comparison.MOST_CONNECTIONS),
+            List.of(1, MOST_CONNECTIONS),
             List.of(1_000L, 400_000L));
 
     /** Smoke test of {@link #DAX}. */
@@ -311,7 +313,7 @@ public record Size(
 
     private static Size peers(Subject subject, Duration curve, Duration measured, Duration steady) {
         WarmUp warmUp = new WarmUp(Duration.ofSeconds(15), curve);
-        return new Size(subject, warmUp, measured, steady, List.of(Comparison.MOST_CONNECTIONS), List.of(10_000L));
+        return new Size(subject, warmUp, measured, steady, List.of(MOST_CONNECTIONS), List.of(10_000L));
     }
 
     private static Size disks(Duration overload, long items) {

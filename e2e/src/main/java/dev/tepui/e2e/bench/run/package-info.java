@@ -1,2 +1,2 @@
-/** Measurement methods: profiles, warm-up and alternating turns. */
+/** What scenarios share: profiles, the warm-up and the clients that observe latency. */
 package dev.tepui.e2e.bench.run;

@@ -8,11 +8,10 @@ import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.IsolationReport;
 import dev.tepui.e2e.bench.report.TurnResults;
 import dev.tepui.e2e.bench.run.Concurrently;
-import dev.tepui.e2e.bench.run.Contender;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.run.SmallClient;
 import dev.tepui.e2e.bench.system.DatasetLoader;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.VolumePool;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.CloudVolume;
@@ -116,7 +115,7 @@ record DiskIsolation(Size size, RandomItems table, TurnResults results) {
 
     private void finish(String name, VolumePool pool, List<InetSocketAddress> members, Contender.Turn<?> job)
             throws IOException {
-        CompletableFuture<?> running = Concurrently.start(job);
+        CompletableFuture<?> running = Concurrently.start(job::run);
         measureDuring(name, pool, members, running, jobTime());
         pool.volumes().limit(CloudVolume.Limits.NONE);
         running.join();

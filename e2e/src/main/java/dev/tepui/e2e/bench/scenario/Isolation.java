@@ -9,7 +9,6 @@ import dev.tepui.e2e.bench.load.RandomItems;
 import dev.tepui.e2e.bench.load.SingleRequest;
 import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.IsolationReport;
-import dev.tepui.e2e.bench.run.Comparison;
 import dev.tepui.e2e.bench.run.Concurrently;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.run.SmallClient;
@@ -126,7 +125,7 @@ public final class Isolation {
         loader.create(OTHER);
         loader.create(SmallClient.DATA);
         loader.fill(SmallClient.DATA, 0);
-        size.warmUp().warm(pool.target(), members(), Workload.put(OTHER), Comparison.MOST_CONNECTIONS);
+        size.warmUp().warm(pool.target(), members(), Workload.put(OTHER), Size.MOST_CONNECTIONS);
         // Waiting and rejecting have their own code, which the JVM must have compiled too.
         for (Workload flood : List.of(Workload.getEventual(OTHER), Workload.put(OTHER))) {
             Load load = Load.closed(size.connections().getFirst(), size.steady());
@@ -141,7 +140,7 @@ public final class Isolation {
         Workload put = Workload.put(OTHER);
         int connections = size.connections().getFirst();
         long leaderChanges = pool.leaderChanges();
-        Load usual = Load.closed(Comparison.MOST_CONNECTIONS, size.steady().dividedBy(2));
+        Load usual = Load.closed(Size.MOST_CONNECTIONS, size.steady().dividedBy(2));
         double before = send(put, usual).perSecond();
         double overloaded = send(put, Load.closed(connections, size.steady())).perSecond();
         double peak = (before + send(put, usual).perSecond()) / 2;
@@ -331,7 +330,7 @@ public final class Isolation {
     }
 
     private static Load paced(Duration duration) {
-        return Load.paced(Comparison.MOST_CONNECTIONS, duration, SINK_WRITES_PER_SECOND);
+        return Load.paced(Size.MOST_CONNECTIONS, duration, SINK_WRITES_PER_SECOND);
     }
 
     private Load closed(int connections) {

@@ -4,10 +4,8 @@ import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.Requests;
 import dev.tepui.e2e.bench.report.Figure;
 import dev.tepui.e2e.bench.report.MarkdownTable;
-import dev.tepui.e2e.bench.run.AlternatingRun;
-import dev.tepui.e2e.bench.run.Contender;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.Measurement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +23,7 @@ final class LatencyCurve {
         double peak = Math.min(peak(tepui), peak(etcd));
         List<List<Measurement>> ours = new ArrayList<>();
         List<List<Measurement>> theirs = new ArrayList<>();
-        for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
+        for (int round = 0; round < Measurement.ROUNDS; round++) {
             ours.add(tepui.takeTurn(() -> measureTurn(tepui, peak, size)));
             theirs.add(etcd.takeTurn(() -> measureTurn(etcd, peak, size)));
         }

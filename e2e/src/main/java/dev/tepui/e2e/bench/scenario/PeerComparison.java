@@ -8,12 +8,10 @@ import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.Figure;
 import dev.tepui.e2e.bench.report.PeerReport;
 import dev.tepui.e2e.bench.report.PeerResults;
-import dev.tepui.e2e.bench.run.AlternatingRun;
-import dev.tepui.e2e.bench.run.Contender;
-import dev.tepui.e2e.bench.run.PeerRun;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.EtcdCluster;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.ReplicatedTarget;
 import dev.tepui.e2e.bench.system.SecurityLevel;
 import dev.tepui.e2e.bench.system.Target;
@@ -202,7 +200,7 @@ public final class PeerComparison {
             report.addSizing(run.saturate(SecurityLevel.client(Workload.query(orders)), SHORT));
         });
         try (Contender secure = contenders.removeLast()) {
-            for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
+            for (int round = 0; round < Measurement.ROUNDS; round++) {
                 List<Double> plainRates = measureRates(plain, get, client.put());
                 List<Double> secureRates = measureRates(secure, get, client.put());
                 report.tepui.put(Figure.SECURE_READS, secureRates.getFirst() / plainRates.getFirst());

@@ -4,7 +4,6 @@ import dev.tepui.e2e.bench.load.Dataset;
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Workload;
-import dev.tepui.e2e.bench.run.Comparison;
 import dev.tepui.e2e.bench.run.DeliveryLatencies;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.SinkReceivers;
@@ -87,8 +86,7 @@ public final class SinkCosts {
         }
         Duration cpuBefore = cpu();
         Duration brokerBefore = ProcessUsage.of(broker.process()).cpu();
-        LoadGenerator.Result writes =
-                generator.run(Load.paced(Comparison.MOST_CONNECTIONS, duration, WRITES_PER_SECOND));
+        LoadGenerator.Result writes = generator.run(Load.paced(Size.MOST_CONNECTIONS, duration, WRITES_PER_SECOND));
         nextWrite += writes.requests();
         await("all changes of the table " + variant.table() + " have arrived", latencies::isComplete);
         Duration cpu = cpu().minus(cpuBefore);

@@ -7,14 +7,13 @@ import dev.tepui.e2e.bench.load.RandomItems;
 import dev.tepui.e2e.bench.load.SingleRequest;
 import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.MarkdownTable;
-import dev.tepui.e2e.bench.run.AlternatingRun;
 import dev.tepui.e2e.bench.run.Concurrently;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.IdleThreshold;
 import dev.tepui.e2e.bench.system.IdleUsage;
 import dev.tepui.e2e.bench.system.ManagedPool;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import java.io.IOException;
@@ -159,7 +158,7 @@ public final class TableCountScaling {
 
     /** Returns the fastest of some calls. */
     private static double listMillis(ManagedPool pool) {
-        return IntStream.range(0, AlternatingRun.ROUNDS)
+        return IntStream.range(0, Measurement.ROUNDS)
                 .mapToDouble(round -> {
                     long start = System.nanoTime();
                     if (!pool.members().responds(0, "/v1/tables")) {

@@ -1,8 +1,8 @@
 package dev.tepui.e2e.bench.scenario;
 
 import dev.tepui.e2e.bench.report.MarkdownTable;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Targets;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.testing.ProjectFiles;

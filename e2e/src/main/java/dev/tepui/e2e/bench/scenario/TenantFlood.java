@@ -6,13 +6,12 @@ import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.RequestSigner;
 import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.IsolationReport;
-import dev.tepui.e2e.bench.run.Comparison;
 import dev.tepui.e2e.bench.run.Concurrently;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.run.SmallClient;
 import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.ManagedPool;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Targets;
 import dev.tepui.e2e.pool.StandaloneTenants;
 import java.io.IOException;
@@ -69,7 +68,7 @@ final class TenantFlood {
         for (Dataset table : tables) {
             new DatasetLoader(pool.target(), signing(LARGE)).create(table);
         }
-        size.warmUp().warm(pool.target(), pool.members().addresses(), writes(TABLES), Comparison.MOST_CONNECTIONS);
+        size.warmUp().warm(pool.target(), pool.members().addresses(), writes(TABLES), Size.MOST_CONNECTIONS);
         beside(1);
         beside(TABLES);
     }

@@ -5,10 +5,9 @@ import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.SingleRequest;
 import dev.tepui.e2e.bench.load.Workload;
-import dev.tepui.e2e.bench.run.Comparison;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.IdleThreshold;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import java.io.IOException;
@@ -28,7 +27,7 @@ public final class WriteCosts {
     /** The fraction of the plain table's saturation throughput. */
     private static final double STEADY = 0.3;
 
-    private static final int CONNECTIONS = Comparison.MOST_CONNECTIONS;
+    private static final int CONNECTIONS = Size.MOST_CONNECTIONS;
 
     /** Deliveries batch changes for a few milliseconds, so all are complete when the pool is idle for this long. */
     private static final IdleThreshold DELIVERED =

@@ -1,2 +1,2 @@
-/** One class for each benchmark that {@code make bench} offers. */
+/** The benchmarks that {@code make bench} offers. */
 package dev.tepui.e2e.bench.scenario;

@@ -1,6 +1,5 @@
 package dev.tepui.e2e.bench.system;
 
-import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.testing.ChildProcess;
 import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
@@ -28,14 +27,15 @@ public record RaftBaseline(double perSecond, double cpuMicros, double p99Millis)
     private static final Pattern RESULT = Pattern.compile("floor ([0-9.]+) ([0-9.]+) ([0-9.]+)");
 
     /** Runs the baseline in three processes, each with the given JVM options. They have exited when this returns. */
-    static RaftBaseline measure(ProjectFiles project, Path work, Size size, List<String> jvmOptions)
+    static RaftBaseline measure(
+            ProjectFiles project, Path work, Duration warmUp, Duration measured, List<String> jvmOptions)
             throws IOException {
         Path log = work.resolve("raft-floor.log");
         String classpath =
                 project.root().resolve("storage-node/target/test-classes") + ":" + project.storageNodeClassPath();
         List<String> arguments = new ArrayList<>(List.of("-cp", classpath, MAIN, "floor", GROUPS));
-        arguments.add(seconds(size.warmUp().atMost()));
-        arguments.add(seconds(size.measured()));
+        arguments.add(seconds(warmUp));
+        arguments.add(seconds(measured));
         ChildProcess process =
                 ChildProcess.startJava(arguments, Map.of("JDK_JAVA_OPTIONS", String.join(" ", jvmOptions)), work, log);
         if (!process.awaitExit(PATIENCE)) {

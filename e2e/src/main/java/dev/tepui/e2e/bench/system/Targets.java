@@ -1,6 +1,5 @@
 package dev.tepui.e2e.bench.system;
 
-import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.cluster.LocalClusterOptions;
 import dev.tepui.e2e.kafka.KafkaBroker;
@@ -332,8 +331,8 @@ public final class Targets implements AutoCloseable {
     }
 
     /** Measures the baseline of Raft replication on this machine; see {@link RaftBaseline}. */
-    public RaftBaseline raftFloor(Size size) throws IOException {
-        return RaftBaseline.measure(project, work, size, jvmOptions());
+    public RaftBaseline raftFloor(Duration warmUp, Duration measured) throws IOException {
+        return RaftBaseline.measure(project, work, warmUp, measured, jvmOptions());
     }
 
     /** Starts a server, given the file for its log, and waits until it accepts connections. */

@@ -3,7 +3,6 @@ package dev.tepui.e2e.bench.system;
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Workload;
-import dev.tepui.e2e.bench.run.Measurement;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.CloudVolume;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Workload;
-import dev.tepui.e2e.bench.run.Comparison;
-import dev.tepui.e2e.bench.run.Measurement;
+import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.RaftBaseline;
 import dev.tepui.e2e.bench.system.Targets;
 import java.time.Duration;
@@ -21,7 +21,7 @@ class PerformanceTargetsTest {
         latencies.recordValueWithCount(millis * 1_000L, requests);
         LoadGenerator.Result result = new LoadGenerator.Result(requests, 0, Duration.ofSeconds(1), latencies);
         return new Measurement(
-                target, workload, Comparison.MOST_CONNECTIONS, result, Duration.ofNanos(1_000L * cpuMicros * requests));
+                target, workload, Size.MOST_CONNECTIONS, result, Duration.ofNanos(1_000L * cpuMicros * requests));
     }
 
     @Test

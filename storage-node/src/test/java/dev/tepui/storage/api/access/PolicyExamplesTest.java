@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.identity.RoleChain;
 import dev.tepui.storage.model.policy.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -71,7 +74,11 @@ class PolicyExamplesTest {
         boolean isOfSession = example.equals(USER);
         String[] name = account.split("\\.");
         String[] words = request.split(" ", 3);
-        Principal caller = Requests.account(name[0], name[1], isOfSession ? policy : null);
+        RoleChain tagged =
+                new RoleChain("backend", List.of(), List.of(new RoleChain.SessionTag("customer", "ada", false)));
+        Principal caller = isOfSession
+                ? new Principal.ServiceAccount(Account.OWNER, name[0], name[1], "ada", "ASIA1", policy, tagged)
+                : Requests.account(name[0], name[1], null);
         Call call = Requests.call(caller, words[0], json(words));
 
         Catalogue catalogue = Requests.catalogue(isOfSession ? null : policy);

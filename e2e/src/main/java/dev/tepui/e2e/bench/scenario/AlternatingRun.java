@@ -1,9 +1,11 @@
-package dev.tepui.e2e.bench.run;
+package dev.tepui.e2e.bench.scenario;
 
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.report.Figure;
 import dev.tepui.e2e.bench.report.PeerResults;
+import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.IdleUsage;
+import dev.tepui.e2e.bench.system.Measurement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.List;
  * alike. Each figure is the median of its turns.
  */
 public final class AlternatingRun {
-    public static final int ROUNDS = 3;
 
     public static final int SHORT_TURNS = 41;
 
@@ -36,7 +37,7 @@ public final class AlternatingRun {
 
     public void run() throws IOException {
         Contender.runTogether(contenders, this::measureRates);
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < Measurement.ROUNDS; round++) {
             for (Contender contender : contenders) {
                 contender.takeTurn(() -> measureRound(contender));
             }

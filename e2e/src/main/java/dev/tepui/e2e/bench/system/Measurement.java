@@ -1,9 +1,8 @@
-package dev.tepui.e2e.bench.run;
+package dev.tepui.e2e.bench.system;
 
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Requests;
-import dev.tepui.e2e.bench.system.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.IdentityHashMap;
@@ -19,6 +18,9 @@ import org.HdrHistogram.Histogram;
  * @param cpu the CPU time that the target's processes used during the run
  */
 public record Measurement(String target, String workload, int connections, LoadGenerator.Result result, Duration cpu) {
+    /** How often systems take a long turn in a comparison. */
+    public static final int ROUNDS = 3;
+
     /** Sends a load and measures both sides. */
     public static Measurement of(Target target, Requests workload, LoadGenerator generator, Load load)
             throws IOException {
@@ -29,7 +31,7 @@ public record Measurement(String target, String workload, int connections, LoadG
     }
 
     /** Combines this measurement with a later one of the same load. */
-    Measurement plus(Measurement later) {
+    public Measurement plus(Measurement later) {
         Histogram latencies = result.latencies().copy();
         latencies.add(later.result.latencies());
         LoadGenerator.Result sum = new LoadGenerator.Result(
@@ -77,7 +79,7 @@ public record Measurement(String target, String workload, int connections, LoadG
     /** Measures the targets in alternating slices, and returns the total of each. */
     public static List<Measurement> alternating(List<Target> targets, Slice slice) throws IOException {
         Map<Target, Measurement> totals = new IdentityHashMap<>();
-        for (int round = 0; round < AlternatingRun.ROUNDS; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             for (Target target : targets) {
                 totals.merge(target, slice.measure(target), Measurement::plus);
             }

@@ -1,4 +1,4 @@
-package dev.tepui.e2e.bench.run;
+package dev.tepui.e2e.bench.scenario;
 
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
@@ -6,6 +6,10 @@ import dev.tepui.e2e.bench.load.Requests;
 import dev.tepui.e2e.bench.load.SequentialConnection;
 import dev.tepui.e2e.bench.report.Figure;
 import dev.tepui.e2e.bench.report.PeerResults;
+import dev.tepui.e2e.bench.run.RollingRestart;
+import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.run.WarmUp;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.ReplicatedTarget;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.process.ProcessUsage;

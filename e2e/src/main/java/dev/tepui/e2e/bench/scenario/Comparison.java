@@ -1,4 +1,4 @@
-package dev.tepui.e2e.bench.run;
+package dev.tepui.e2e.bench.scenario;
 
 import dev.tepui.e2e.bench.load.Dataset;
 import dev.tepui.e2e.bench.load.Load;
@@ -6,8 +6,10 @@ import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.Report;
 import dev.tepui.e2e.bench.report.Results;
+import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.IdleUsage;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import java.io.IOException;
@@ -18,7 +20,6 @@ import java.util.Set;
 
 /** Runs workloads on every target, one target at a time: closed loops, then a steady rate below saturation. */
 public final class Comparison {
-    public static final int MOST_CONNECTIONS = 64;
 
     /** The fraction of the highest closed-loop throughput at which latencies are measured. */
     private static final double STEADY = 0.7;
@@ -65,7 +66,7 @@ public final class Comparison {
         }
         database(targets.tepui(1));
         database(targets.tepui(3));
-        results.add(targets.raftFloor(size));
+        results.add(targets.raftFloor(size.warmUp().atMost(), size.measured()));
         return report.markdown(results);
     }
 

@@ -1,10 +1,11 @@
-package dev.tepui.e2e.bench.run;
+package dev.tepui.e2e.bench.scenario;
 
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Requests;
 import dev.tepui.e2e.bench.load.SequentialConnection;
 import dev.tepui.e2e.bench.report.PeerResults;
+import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.ReplicatedTarget;
 import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.testing.ChildProcess;

@@ -1,4 +1,4 @@
-package dev.tepui.cli.serve;
+package dev.tepui.cli.socket;
 
 import java.io.IOException;
 import java.net.Socket;
