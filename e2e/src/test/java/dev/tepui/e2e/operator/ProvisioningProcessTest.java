@@ -418,7 +418,7 @@ class ProvisioningProcessTest {
     @Test
     void shouldNotDeleteUnknownOrProtectedTables() throws Exception {
         assertThat(client.delete("nobody").status()).isEqualTo(404);
-        assertThat(client.delete("nobody").error()).isEqualTo("ResourceNotFound");
+        assertThat(client.delete("nobody").error()).isEqualTo("NoTableResource");
 
         ObjectNode request = (ObjectNode) JSON.readTree(createTable("protected"));
         assertThat(client.post(

@@ -54,6 +54,8 @@ class DashboardsTest {
             entry("table: Replication latency", "only for global tables"),
             entry("teams: Background work waiting", "only while background work exceeds its budget"),
             entry("teams: Rejections", "no series before the first rejection"),
+            entry("teams: Tenant usage of capacity quotas", "only for shared pools"),
+            entry("teams: Tenant usage of table and storage quotas", "only for shared pools"),
             entry("teams: Throttle events", "no series before the first throttle event"));
 
     @TempDir
@@ -67,6 +69,7 @@ class DashboardsTest {
         ExternalCommand.require("Prometheus", ExternalCommand.isInstalled("prometheus"));
         String table = cluster.uniqueName("watched");
         cluster.apply(Manifests.provisioned(Manifests.tableWithStreamAndIndex(table))
+                + "  contributorInsights: ENABLED\n"
                 + "  timeToLive: {attributeName: expires, enabled: true}\n"
                 + "  continuousBackups: {pointInTimeRecoveryEnabled: true}\n");
         cluster.awaitReady(table);
