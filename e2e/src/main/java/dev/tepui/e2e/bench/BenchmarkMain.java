@@ -97,6 +97,7 @@ public final class BenchmarkMain {
                 "manual/isolation",
                 Isolation.run(targets, Size.ISOLATION, "overload hot-key scans restore backfill"));
         ResultFiles.publish(project, "manual/cells", run(targets, Size.CELLS));
+        ResultFiles.publish(project, "manual/dax", run(targets, Size.named("dax")));
     }
 
     /** Deletes everything but the servers' logs, which are in the two top levels of the directory. */
