@@ -118,6 +118,12 @@ public record ProjectFiles(Path root) {
         return storageNodeJar() + ":" + built(root.resolve("storage-node/target/lib")) + "/*";
     }
 
+    /** The class path of the programs among the storage node's tests, such as the baselines of benchmarks. */
+    public String storageNodeTestClassPath() {
+        return root.resolve("storage-node/target/test-classes") + ":" + root.resolve("test-support/target/classes")
+                + ":" + storageNodeClassPath();
+    }
+
     /**
      * The container images of the operator and the storage node; empty if they are not built or are older than either
      * jar.

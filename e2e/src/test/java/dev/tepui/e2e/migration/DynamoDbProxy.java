@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Serves one table of a pool as DynamoDB would, to a client with a read-only policy. Scans return short pages late, so
@@ -27,13 +26,12 @@ final class DynamoDbProxy implements AutoCloseable {
     private static final Set<String> TABLE_READS = Set.of("DescribeTable", "Scan", "BatchGetItem");
     private static final int SCAN_PAGE_ITEMS = 60;
     private static final int SCAN_DELAY_MAX_MILLIS = 200;
-    private static final int PAGES_BEFORE_HOLD = 3;
 
     private final LoopbackServer server;
     private final Upstream upstream;
     private final FaultSource faults;
     private final ReshardedStream stream;
-    private final AtomicInteger scanPages = new AtomicInteger();
+    private final Set<JsonNode> secondPageKeys = ConcurrentHashMap.newKeySet();
     private final Set<String> denied = ConcurrentHashMap.newKeySet();
     private volatile boolean holdsScans = true;
 
@@ -53,7 +51,10 @@ final class DynamoDbProxy implements AutoCloseable {
         return stream;
     }
 
-    /** Until this is called, all but the first few Scans are throttled, so that the copy stays in progress. */
+    /**
+     * Until this is called, only the first two pages of each segment are served, so that the copy stays in progress.
+     * They are served again to a new leader, which may have no checkpoint to resume from.
+     */
     void releaseScans() {
         holdsScans = false;
     }
@@ -96,12 +97,16 @@ final class DynamoDbProxy implements AutoCloseable {
         if (!operation.equals("Scan")) {
             return upstream.call(target, request);
         }
-        boolean isHeld = scanPages.incrementAndGet() > PAGES_BEFORE_HOLD && holdsScans;
+        JsonNode start = request.get("ExclusiveStartKey");
+        boolean isHeld = holdsScans && start != null && !secondPageKeys.contains(start);
         if (isHeld || faults.random().nextInt(15) == 0) {
             faults.count(Fault.THROTTLED_TABLE);
             throw new ServiceError("ProvisionedThroughputExceededException");
         }
         ObjectNode page = upstream.call(target, request.put("Limit", SCAN_PAGE_ITEMS));
+        if (start == null && page.has("LastEvaluatedKey")) {
+            secondPageKeys.add(page.get("LastEvaluatedKey"));
+        }
         return new CompletableFuture<ObjectNode>()
                 .completeOnTimeout(page, faults.random().nextInt(SCAN_DELAY_MAX_MILLIS), TimeUnit.MILLISECONDS)
                 .join();

@@ -31,8 +31,7 @@ public record RaftBaseline(double perSecond, double cpuMicros, double p99Millis)
             ProjectFiles project, Path work, Duration warmUp, Duration measured, List<String> jvmOptions)
             throws IOException {
         Path log = work.resolve("raft-floor.log");
-        String classpath =
-                project.root().resolve("storage-node/target/test-classes") + ":" + project.storageNodeClassPath();
+        String classpath = project.storageNodeTestClassPath();
         List<String> arguments = new ArrayList<>(List.of("-cp", classpath, MAIN, "floor", GROUPS));
         arguments.add(seconds(warmUp));
         arguments.add(seconds(measured));

@@ -128,8 +128,7 @@ public final class Targets implements AutoCloseable {
 
     private Target echo(String name, String main) {
         int port = Ports.allocate();
-        String classpath =
-                project.root().resolve("storage-node/target/test-classes") + ":" + project.storageNodeClassPath();
+        String classpath = project.storageNodeTestClassPath();
         List<String> arguments = new ArrayList<>(jvmOptions());
         arguments.addAll(project.storageNodeOptions());
         arguments.addAll(List.of("-cp", classpath, main, LOOPBACK, Integer.toString(port)));
