@@ -94,7 +94,8 @@ class AzuriteStoreTest extends ObjectStoreContract {
         List<String> names = IntStream.rangeClosed(0, AzureContainer.PAGE_BLOBS)
                 .mapToObj("%04d"::formatted)
                 .toList();
-        names.parallelStream().forEach(name -> store.put(name, new byte[0]));
+        // A parallel stream would block the common pool, on which the JDK's HTTP client completes its requests.
+        names.forEach(name -> store.put(name, new byte[0]));
 
         assertThat(names(store, "")).isEqualTo(names);
     }
