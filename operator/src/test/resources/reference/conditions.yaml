@@ -36,7 +36,7 @@ reasons:
   PoolNotFound:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
-    action: Create the StoragePool. For a Table that uses the pool `default`, the operator creates it automatically.
+    action: Create the StoragePool, or correct `spec.poolRef`.
     see: pools.md#pool-creation
   PoolNotReady:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown

@@ -21,6 +21,7 @@ import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.net.URI;
+import java.security.Security;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +107,14 @@ public class OperatorMain implements QuarkusApplication {
         this.clock = clock;
         this.settings = settings;
         this.certificate = certificate;
+    }
+
+    /** Starts Quarkus, which calls {@link #run}. */
+    public static void main(String... arguments) {
+        // A new member's name resolves only once its pod runs. The JDK would cache the failure for ten seconds, and its
+        // security property takes precedence over any JVM flag.
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
+        Quarkus.run(OperatorMain.class, arguments);
     }
 
     @Override

@@ -118,7 +118,7 @@ public sealed interface TablePlan {
         }
         if (created.isAfter(defaultPools.tablesUntil())) {
             return new Wait(
-                    ConditionReason.POOL_NOT_FOUND,
+                    ConditionReason.POOL_NOT_READY,
                     "There is no StoragePool " + names.name()
                             + " in this namespace; the operator creates one in a few seconds.");
         }
