@@ -33,7 +33,7 @@ class RealSharedPoolTest {
 
     /** Commands that act on a pool, which a tenant must not do. */
     private static final List<String> OF_POOL =
-            List.of("status", "slow", "verify", "replace default-a-0", "recover", "report");
+            List.of("status", "slow", "verify", "replace default-a-0", "recover", "reattach", "report");
 
     private static final List<String> OF_TABLE = List.of(
             "connect --read-only -- aws dynamodb scan --table-name " + TABLE,
