@@ -141,7 +141,15 @@ public final class PoolMember implements AutoCloseable {
                 parts.cpus(),
                 locals::readingNanos,
                 resourcePressure::disk));
-        leadership = new LeadershipBalancer(supervision.members, loads::leader);
+        leadership = new LeadershipBalancer(
+                new LeadershipBalancer.Parts(
+                        placements,
+                        parts.self(),
+                        consensus,
+                        parts.scheduler(),
+                        parts.ready(),
+                        supervision.membership::pollReadiness),
+                loads::leader);
 
         clock = new PoolClock(new PoolClock.Parts(
                 placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis));

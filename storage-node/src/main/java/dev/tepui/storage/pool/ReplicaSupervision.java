@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 /** Assembles the components that keep this member's replicas running, and derives its readiness from them. */
 final class ReplicaSupervision implements AutoCloseable {
 
-    final Membership.Parts members;
     final Membership membership;
     final ForcedRecovery recovery;
     final PoisonEntries poisonEntries;
     final ReplicaRepairs repairs;
 
+    private final PoolMember.Parts parts;
     private final LocalGroups locals;
     private final ExecutorService blocking;
     private final CatchUpTracker catchUp;
@@ -36,28 +36,57 @@ final class ReplicaSupervision implements AutoCloseable {
     private final StateCopy copy;
 
     ReplicaSupervision(PoolMember.Parts parts, LocalGroups locals, Router router) {
+        this.parts = parts;
         this.locals = locals;
         blocking = parts.scheduler().machine().newPool("membership", 1, Integer.MAX_VALUE);
         catchUp = new CatchUpTracker(router::barrier, locals::appliedIndex, parts.scheduler());
         locals.setCatchUpTracker(catchUp);
         stopped = new StoppedReplicas(
                 locals, parts.consensus(), parts.store(), parts.directory().poison());
-        members = new Membership.Parts(
-                parts.placements(),
-                parts.self(),
-                parts.directory(),
-                parts.consensus(),
-                stopped,
-                parts.scheduler(),
-                blocking,
-                parts.ready());
         CopySpace space = parts.volume().copySpace();
         copy = new StateCopy(parts.self(), parts.consensus().messenger(), parts.scheduler(), stopped, space);
-        repairs = new ReplicaRepairs(new ReplicaRepairs.Parts(
-                members, parts.store(), space, locals, copy, router.admission().budget(), this::isWhole));
-        membership = new Membership(members, repairs.sources());
-        recovery = new ForcedRecovery(members, locals);
-        poisonEntries = new PoisonEntries(members, stopped, copy, locals::catalogue);
+        repairs = new ReplicaRepairs(
+                new ReplicaRepairs.Parts(
+                        parts.placements(),
+                        parts.self(),
+                        parts.directory(),
+                        parts.consensus(),
+                        stopped,
+                        parts.scheduler(),
+                        blocking,
+                        parts.store(),
+                        space,
+                        locals,
+                        copy,
+                        router.admission().budget()),
+                this::isWhole);
+        membership = new Membership(
+                new Membership.Parts(
+                        parts.placements(),
+                        parts.self(),
+                        parts.directory(),
+                        parts.consensus(),
+                        stopped,
+                        parts.scheduler(),
+                        blocking,
+                        parts.ready()),
+                repairs.sources());
+        recovery = new ForcedRecovery(
+                new ForcedRecovery.Parts(
+                        parts.placements(),
+                        parts.self(),
+                        parts.directory(),
+                        parts.consensus(),
+                        stopped,
+                        parts.scheduler(),
+                        blocking),
+                locals);
+        poisonEntries = new PoisonEntries(
+                new PoisonEntries.Parts(
+                        parts.placements(), parts.self(), parts.consensus(), parts.scheduler(), blocking),
+                stopped,
+                copy,
+                locals::catalogue);
         locals.onSplit(membership::onSplit);
         // While the member starts, its catalogue can be of any age.
         membership
@@ -94,7 +123,7 @@ final class ReplicaSupervision implements AutoCloseable {
         List<Replica.Status> replicas = replicas();
         // A client may send requests as soon as this node reports ready, so the replicas must serve by then.
         locals.refresh(replicas);
-        if (members.placement().get().excludes(members.self())) {
+        if (parts.placements().get().excludes(parts.self())) {
             return Readiness.not("the member is not in the pool's placement");
         }
         Set<Integer> poisoned = stopped.entries().keySet();
@@ -108,18 +137,18 @@ final class ReplicaSupervision implements AutoCloseable {
                                 .anyMatch(replica -> replica.isWithdrawn()
                                         || !replica.progress().isStuck()))
                 .withStopped(poisoned)
-                .withDamage(members.directory().incidents())
-                .withDisk(members.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
+                .withDamage(parts.directory().incidents())
+                .withDisk(parts.consensus().diskHealth(), expected.stream().anyMatch(locals::isWithdrawn));
         if (readiness.ready()) {
             return readiness;
         }
-        locals.serveStalled(replicas, members.consensus().recovery().stalled());
+        locals.serveStalled(replicas, parts.consensus().recovery().stalled());
         return expected.stream().allMatch(locals::serves) ? readiness.servingReads() : readiness;
     }
 
     private List<Replica> withoutProgress(List<Integer> groups) {
         return groups.stream()
-                .flatMap(group -> members.consensus().replica(group).stream())
+                .flatMap(group -> parts.consensus().replica(group).stream())
                 .filter(replica -> replica.progress() != Replica.Progress.NORMAL)
                 .toList();
     }
@@ -132,15 +161,15 @@ final class ReplicaSupervision implements AutoCloseable {
                 .filter(replica -> Readiness.isFailed(replica) && !repairs.handlesFailureOf(replica.group()))
                 .map(replica -> Replica.nameOf(replica.group()) + " has failed; see the member's log");
         // A restart cannot help a disk, and all members may share its fault.
-        Stream<String> hung = members.consensus().replicas().stream()
+        Stream<String> hung = parts.consensus().replicas().stream()
                 .filter(replica -> replica.progress() == Replica.Progress.HUNG)
-                .filter(replica -> members.consensus().diskHealth().isHealthy())
+                .filter(replica -> parts.consensus().diskHealth().isHealthy())
                 .map(replica -> Replica.nameOf(replica.group()) + " has applied nothing for two minutes");
         return Stream.concat(failed, hung).toList();
     }
 
     List<Replica.Status> replicas() {
-        return members.consensus().replicas().stream()
+        return parts.consensus().replicas().stream()
                 .map(Replica::status)
                 .sorted(Comparator.comparingInt(Replica.Status::group))
                 .toList();

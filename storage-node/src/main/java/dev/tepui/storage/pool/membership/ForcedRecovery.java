@@ -1,19 +1,25 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +59,17 @@ public final class ForcedRecovery {
 
     private record RequiredEpoch(long number, String poolId) {}
 
-    private final Membership.Parts parts;
+    /** @param blocking the membership's blocking thread */
+    public record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            ReplicaStates replicas,
+            Scheduler scheduler,
+            Executor blocking) {}
+
+    private final Parts parts;
     private final RecoveryStates states;
     private final PeriodicTask polling;
     private final PeriodicTask checking;
@@ -64,7 +80,7 @@ public final class ForcedRecovery {
     private volatile RequiredEpoch required = new RequiredEpoch(0, null);
 
     /** Creates it; {@link #start} begins the polling. */
-    public ForcedRecovery(Membership.Parts parts, RecoveryStates states) {
+    public ForcedRecovery(Parts parts, RecoveryStates states) {
         this.parts = parts;
         this.states = states;
         polling = new PeriodicTask("recovery-epoch-check", PERIOD_MILLIS, parts.scheduler(), this::poll).withLongRuns();

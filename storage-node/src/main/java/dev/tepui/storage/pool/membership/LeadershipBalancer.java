@@ -1,11 +1,13 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberChange;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,10 +47,20 @@ public final class LeadershipBalancer {
         Optional<Member> leader(Placement placement, int group);
     }
 
-    private final Membership.Parts parts;
+    /**
+     * @param ready whether this node is serving
+     * @param peerReadiness asks the member at an address whether it is serving
+     */
+    public record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            Consensus consensus,
+            Scheduler scheduler,
+            BooleanSupplier ready,
+            Function<String, CompletionStage<Boolean>> peerReadiness) {}
+
+    private final Parts parts;
     private final Preference preference;
-    private final MembershipClient calls;
-    private final BooleanSupplier ready;
     private final PeriodicTask task;
 
     /** Since when this node has led each group. Accessed by one task at a time. */
@@ -58,11 +72,9 @@ public final class LeadershipBalancer {
     private volatile boolean drained;
     private volatile boolean closed;
 
-    public LeadershipBalancer(Membership.Parts parts, Preference preference) {
+    public LeadershipBalancer(Parts parts, Preference preference) {
         this.parts = parts;
         this.preference = preference;
-        this.calls = new MembershipClient(parts.placement(), parts.self(), parts.directory(), parts.consensus());
-        this.ready = parts.ready();
         this.task = PeriodicTask.of("leader-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
     }
 
@@ -131,7 +143,7 @@ public final class LeadershipBalancer {
     }
 
     private CompletableFuture<Boolean> pollReadiness(String address) {
-        return calls.identify(address).thenApply(MemberMessage.Response::ready).toCompletableFuture();
+        return parts.peerReadiness().apply(address).toCompletableFuture();
     }
 
     private void round() {
@@ -152,7 +164,9 @@ public final class LeadershipBalancer {
             long since = leadingSinceMillis.computeIfAbsent(replica.group(), group -> now);
             Optional<Member> preferred =
                     preference.leader(placement, replica.group()).filter(member -> !member.equals(parts.self()));
-            boolean mayMove = preferred.isPresent() && now - since >= STEADY_MILLIS && ready.getAsBoolean();
+            boolean mayMove = preferred.isPresent()
+                    && now - since >= STEADY_MILLIS
+                    && parts.ready().getAsBoolean();
             if (mayMove && !hasMoved && canTake(placement, replica, preferred.get())) {
                 hasMoved = true;
                 // Whatever the outcome, wait before the next attempt.

@@ -45,7 +45,7 @@ public final class Membership {
     static final long RETRY_MILLIS = 5_000;
 
     /**
-     * The dependencies of the membership components.
+     * The dependencies of the membership.
      *
      * @param placement which members hold which groups, as known to this node
      * @param replicas the state machines of this node's replicas
@@ -80,6 +80,7 @@ public final class Membership {
     }
 
     private final Parts parts;
+    private final MembershipClient calls;
     private final MembershipResponder responses;
     private final PoolBootstrap bootstrap;
     private final ReplicaLifecycle replicas;
@@ -96,13 +97,32 @@ public final class Membership {
     public Membership(Parts parts, StateSources sources) {
         this.parts = parts;
         this.sources = sources;
-        MembershipClient calls =
-                new MembershipClient(parts.placement(), parts.self(), parts.directory(), parts.consensus());
+        this.calls = new MembershipClient(parts.placement(), parts.self(), parts.directory(), parts.consensus());
         this.responses =
                 new MembershipResponder(parts.placement(), parts.directory(), parts.consensus(), parts.ready());
-        this.bootstrap = new PoolBootstrap(parts, calls, this::onBlockingThread, () -> closed, this::startReplicas);
-        this.replicas = new ReplicaLifecycle(parts, calls, sources);
-        this.reconciler = new ReplicaReconciler(parts, calls, replicas, sources, () -> closed);
+        this.bootstrap = new PoolBootstrap(
+                new PoolBootstrap.Parts(parts.placement(), parts.self(), parts.directory(), parts.scheduler()),
+                calls,
+                this::onBlockingThread,
+                () -> closed,
+                this::startReplicas);
+        this.replicas = new ReplicaLifecycle(
+                new ReplicaLifecycle.Parts(
+                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.replicas()),
+                calls,
+                sources);
+        this.reconciler = new ReplicaReconciler(
+                new ReplicaReconciler.Parts(
+                        parts.placement(),
+                        parts.self(),
+                        parts.directory(),
+                        parts.consensus(),
+                        parts.scheduler(),
+                        parts.blocking()),
+                calls,
+                replicas,
+                sources,
+                () -> closed);
         this.reconciliation = new PeriodicTask(
                         "replica-reconciliation", FOLLOW_MILLIS, parts.scheduler(), this::reconcileOnBlockingThread)
                 .withRetryDelay(RETRY_MILLIS);
@@ -116,6 +136,11 @@ public final class Membership {
     /** Called when a group with a local replica has split. Non-blocking. */
     public void onSplit() {
         onBlockingThread(replicas.bootstraps()::run);
+    }
+
+    /** Asks the member at an address whether it is serving. */
+    public CompletionStage<Boolean> pollReadiness(String address) {
+        return calls.identify(address).thenApply(MemberMessage.Response::ready);
     }
 
     public Phase phase() {

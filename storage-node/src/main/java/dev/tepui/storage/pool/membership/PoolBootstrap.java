@@ -2,8 +2,10 @@ package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.MemberMessage.Response;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
+import dev.tepui.storage.task.Scheduler;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -26,7 +29,9 @@ final class PoolBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(PoolBootstrap.class);
     private static final long ASK_AGAIN_MILLIS = 1_000;
 
-    private final Membership.Parts parts;
+    record Parts(Supplier<Placement> placement, Member self, NodeDirectory directory, Scheduler scheduler) {}
+
+    private final Parts parts;
     private final MembershipClient calls;
     private final Executor blocking;
     private final BooleanSupplier closed;
@@ -38,12 +43,7 @@ final class PoolBootstrap {
      * @param blocking runs steps on the membership's blocking thread
      * @param onFormed runs on that thread once the pool ID is on disk and the replicas may start
      */
-    PoolBootstrap(
-            Membership.Parts parts,
-            MembershipClient calls,
-            Executor blocking,
-            BooleanSupplier closed,
-            Runnable onFormed) {
+    PoolBootstrap(Parts parts, MembershipClient calls, Executor blocking, BooleanSupplier closed, Runnable onFormed) {
         this.parts = parts;
         this.calls = calls;
         this.blocking = blocking;

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +32,14 @@ import org.slf4j.LoggerFactory;
 final class ReplicaLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 
-    private final Membership.Parts parts;
+    record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            ReplicaStates replicas) {}
+
+    private final Parts parts;
     private final MembershipClient calls;
     private final StateSources sources;
     private final SplitBootstrapper bootstraps;
@@ -41,7 +50,7 @@ final class ReplicaLifecycle {
     /** The groups that the record no longer lists, but whose data could not be deleted yet. */
     private final Set<Integer> undeleted = new TreeSet<>();
 
-    ReplicaLifecycle(Membership.Parts parts, MembershipClient calls, StateSources sources) {
+    ReplicaLifecycle(Parts parts, MembershipClient calls, StateSources sources) {
         this.sources = sources;
         this.parts = parts;
         this.calls = calls;

@@ -1,13 +1,18 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.membership.NodeRecord.Origin;
+import dev.tepui.storage.task.Scheduler;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +33,16 @@ final class ReplicaReconciler {
      */
     record Outcome(boolean succeeded, boolean complete) {}
 
-    private final Membership.Parts parts;
+    /** @param blocking the membership's blocking thread */
+    record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            Scheduler scheduler,
+            Executor blocking) {}
+
+    private final Parts parts;
     private final ReplicaLifecycle replicas;
     private final ReplicaRejoiner rejoin;
     private final ReplicaRemover departure;
@@ -37,7 +51,7 @@ final class ReplicaReconciler {
     private boolean hasRecovered;
 
     ReplicaReconciler(
-            Membership.Parts parts,
+            Parts parts,
             MembershipClient calls,
             ReplicaLifecycle replicas,
             StateSources sources,
@@ -45,7 +59,10 @@ final class ReplicaReconciler {
         this.sources = sources;
         this.parts = parts;
         this.replicas = replicas;
-        this.repair = new VoterRepair(parts, calls);
+        this.repair = new VoterRepair(
+                new VoterRepair.Parts(
+                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.scheduler()),
+                calls);
         this.rejoin = new ReplicaRejoiner(
                 new ReplicaRejoiner.Steps(
                         calls,

@@ -1,12 +1,16 @@
 package dev.tepui.storage.pool.membership;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Asks to be added again to each group in which this node's replica has long had no leader. A removal that this node
@@ -17,13 +21,20 @@ final class VoterRepair {
     /** Much longer than an election. */
     private static final Duration LEADERLESS = Duration.ofSeconds(10);
 
-    private final Membership.Parts parts;
+    record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            Scheduler scheduler) {}
+
+    private final Parts parts;
     private final MembershipClient calls;
 
     /** For each group without a leader, the time of the next request. */
     private final Map<Integer, Long> dueMillis = new HashMap<>();
 
-    VoterRepair(Membership.Parts parts, MembershipClient calls) {
+    VoterRepair(Parts parts, MembershipClient calls) {
         this.parts = parts;
         this.calls = calls;
     }

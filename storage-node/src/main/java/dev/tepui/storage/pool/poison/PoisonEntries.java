@@ -1,15 +1,18 @@
 package dev.tepui.storage.pool.poison;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.copy.StateCopy;
-import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.time.Duration;
 import java.util.Collection;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,7 +49,11 @@ public final class PoisonEntries implements Worker {
      */
     public record Stop(PoisonEntry entry, List<String> tables, String source, String obstacle) {}
 
-    private final Membership.Parts parts;
+    /** @param blocking the membership's blocking thread */
+    public record Parts(
+            Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, Executor blocking) {}
+
+    private final Parts parts;
     private final StoppedReplicas replicas;
     private final Supplier<Catalogue> catalogue;
     private final ExecutorService poller;
@@ -58,8 +66,7 @@ public final class PoisonEntries implements Worker {
 
     private int rebuilds;
 
-    public PoisonEntries(
-            Membership.Parts parts, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
+    public PoisonEntries(Parts parts, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
         this.parts = parts;
         this.replicas = replicas;
         this.catalogue = catalogue;

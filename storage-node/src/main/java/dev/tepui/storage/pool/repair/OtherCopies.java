@@ -1,16 +1,21 @@
 package dev.tepui.storage.pool.repair;
 
+import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.DamageException;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.pool.MemberList.Member;
+import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.admission.Work;
-import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.GrowingTimeout;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,24 +37,33 @@ final class OtherCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OtherCopies.class);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
+    record Parts(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            Scheduler scheduler,
+            Executor blocking,
+            CopySpace space,
+            RepairableGroups groups,
+            BackgroundBudget budget) {}
+
     private final GrowingTimeout checkTimeout = new GrowingTimeout();
 
     /** This member's latest check of each group. A retry shares one that is in progress. */
     private final Map<Integer, CompletableFuture<byte[]>> checks = new ConcurrentHashMap<>();
 
-    private final ReplicaRepairs.Parts parts;
-    private final Membership.Parts members;
+    private final Parts parts;
     private final Supplier<MemberHealth> own;
     private final ExecutorService reader;
 
     /** The member that has read all of its replica, by group. */
     private final Map<Integer, Member> verified = new ConcurrentHashMap<>();
 
-    OtherCopies(ReplicaRepairs.Parts parts, Supplier<MemberHealth> own) {
+    OtherCopies(Parts parts, Supplier<MemberHealth> own) {
         this.own = own;
         this.parts = parts;
-        members = parts.members();
-        reader = members.scheduler().machine().newPool("replica-check", 1, Integer.MAX_VALUE);
+        reader = parts.scheduler().machine().newPool("replica-check", 1, Integer.MAX_VALUE);
     }
 
     void registerHandlers(MessageDispatcher messages) {
@@ -76,19 +91,19 @@ final class OtherCopies implements AutoCloseable {
     /** Asks every member of the pool, because a group that moves has replicas outside its cell. Never fails. */
     CompletionStage<PoolHealth> poll() {
         Map<Member, CompletableFuture<MemberHealth>> asked = new LinkedHashMap<>();
-        members.placement().get().allMembers().stream()
-                .filter(member -> !member.equals(members.self()))
+        parts.placement().get().allMembers().stream()
+                .filter(member -> !member.equals(parts.self()))
                 .forEach(member -> asked.put(member, poll(member)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Map<Member, MemberHealth> others = new LinkedHashMap<>();
                     asked.forEach((member, health) -> others.put(member, health.join()));
-                    return new PoolHealth(members.self(), others);
+                    return new PoolHealth(parts.self(), others);
                 });
     }
 
     private CompletableFuture<MemberHealth> poll(Member member) {
-        return members.consensus()
+        return parts.consensus()
                 .messenger()
                 .send(member.address(), MessageKind.REPLICA_HEALTH.withoutBody(), POLL_TIMEOUT)
                 .thenApply(MemberHealth::decode)
@@ -118,7 +133,7 @@ final class OtherCopies implements AutoCloseable {
     /** Completes with whether the member that will have the last replica of a group has read it without an error. */
     CompletionStage<Boolean> verifyLast(int group, Member member) {
         Supplier<CompletionStage<Boolean>> isIntact =
-                () -> (member.equals(members.self()) ? CompletableFuture.completedFuture(own.get()) : poll(member))
+                () -> (member.equals(parts.self()) ? CompletableFuture.completedFuture(own.get()) : poll(member))
                         .thenApply(health -> health.intact().contains(group));
         return isIntact.get()
                 .thenCompose(before -> before
@@ -127,14 +142,14 @@ final class OtherCopies implements AutoCloseable {
     }
 
     private CompletionStage<byte[]> requestCheck(int group, Member member) {
-        if (member.equals(members.self())) {
+        if (member.equals(parts.self())) {
             return checkOnce(group);
         }
         byte[] request = new BinaryWriter(5)
                 .putByte(MessageKind.REPLICA_CHECK.code())
                 .putInt(group)
                 .toByteArray();
-        return members.consensus()
+        return parts.consensus()
                 .messenger()
                 .send(member.address(), request, checkTimeout.get())
                 .whenComplete((response, failure) -> {
@@ -164,15 +179,14 @@ final class OtherCopies implements AutoCloseable {
     /** An older copy lacks entries that this member has purged from its log, and that no other member may have. */
     CompletionStage<Long> requiredIndex(int group) {
         return CompletableFuture.supplyAsync(
-                () -> members.directory().node().replicas().contains(group) ? snapshotIndex(group) : 0,
-                members.blocking());
+                () -> parts.directory().node().replicas().contains(group) ? snapshotIndex(group) : 0, parts.blocking());
     }
 
     private long snapshotIndex(int group) {
         try {
-            return members.consensus().recovery().log(group).snapshotIndex();
+            return parts.consensus().recovery().log(group).snapshotIndex();
         } catch (DamageException e) {
-            members.directory().incidents().report(e.damage(), e.getMessage());
+            parts.directory().incidents().report(e.damage(), e.getMessage());
             throw e;
         }
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.repair;
 
+import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.Damage;
@@ -13,13 +14,15 @@ import dev.tepui.storage.pool.damage.Incident;
 import dev.tepui.storage.pool.damage.Incident.Stage;
 import dev.tepui.storage.pool.damage.Incidents;
 import dev.tepui.storage.pool.damage.Quarantine;
-import dev.tepui.storage.pool.membership.Membership;
+import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.membership.Readiness;
+import dev.tepui.storage.pool.membership.ReplicaStates;
 import dev.tepui.storage.pool.membership.StateSources;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.repair.RepairPlanner.Act;
 import dev.tepui.storage.pool.repair.RepairPlanner.Wait;
 import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Worker;
 import java.util.Collection;
 import java.util.HashSet;
@@ -29,6 +32,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,18 +58,23 @@ public final class ReplicaRepairs implements Worker {
     private static final long BUSY_MILLIS = 300;
     private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
-    /** @param isWhole whether all replicas that belong here are voters and have caught up */
+    /** @param blocking the membership's blocking thread */
     public record Parts(
-            Membership.Parts members,
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            ReplicaStates replicas,
+            Scheduler scheduler,
+            Executor blocking,
             Store store,
             CopySpace space,
             RepairableGroups groups,
             StateCopy copy,
-            BackgroundBudget budget,
-            BooleanSupplier isWhole) {}
+            BackgroundBudget budget) {}
 
     private final Parts parts;
-    private final Membership.Parts members;
+    private final BooleanSupplier isWhole;
     private final Incidents incidents;
     private final Quarantine quarantine;
     private final OtherCopies copies;
@@ -76,16 +85,28 @@ public final class ReplicaRepairs implements Worker {
     private final List<PeriodicTask> tasks;
     private final CompletableFuture<String> restartRequired = new CompletableFuture<>();
 
-    public ReplicaRepairs(Parts parts) {
+    /** @param isWhole whether all replicas that belong here are voters and have caught up */
+    public ReplicaRepairs(Parts parts, BooleanSupplier isWhole) {
         this.parts = parts;
-        members = parts.members();
-        incidents = members.directory().incidents();
+        this.isWhole = isWhole;
+        incidents = parts.directory().incidents();
         quarantine = new Quarantine(incidents);
-        copies = new OtherCopies(parts, this::health);
-        isolation = new DamageIsolation(
-                members.directory(), members.placement(), members.consensus(), parts.groups(), copies);
-        rechecks = new DamageRechecks(parts.store(), members.consensus(), incidents, members.scheduler());
-        obstacles = new Obstacles(members.scheduler()::nowMillis);
+        copies = new OtherCopies(
+                new OtherCopies.Parts(
+                        parts.placement(),
+                        parts.self(),
+                        parts.directory(),
+                        parts.consensus(),
+                        parts.scheduler(),
+                        parts.blocking(),
+                        parts.space(),
+                        parts.groups(),
+                        parts.budget()),
+                this::health);
+        isolation =
+                new DamageIsolation(parts.directory(), parts.placement(), parts.consensus(), parts.groups(), copies);
+        rechecks = new DamageRechecks(parts.store(), parts.consensus(), incidents, parts.scheduler());
+        obstacles = new Obstacles(parts.scheduler()::nowMillis);
         sources = new RepairSources(incidents, parts.copy(), parts.groups(), copies, obstacles);
         tasks = List.of(
                 task("damage-isolation", isolation::run),
@@ -99,7 +120,7 @@ public final class ReplicaRepairs implements Worker {
     }
 
     private PeriodicTask task(String name, Supplier<CompletionStage<Void>> work) {
-        return new PeriodicTask(name, IDLE_MILLIS, members.scheduler(), work)
+        return new PeriodicTask(name, IDLE_MILLIS, parts.scheduler(), work)
                 .withDelay(
                         () -> isIdle() || !incidents.hasOtherCopies() && !hasReadErrors() ? IDLE_MILLIS : BUSY_MILLIS);
     }
@@ -130,7 +151,7 @@ public final class ReplicaRepairs implements Worker {
 
     /** Reports that this member's replica differs from the majority. It stops serving and is rebuilt. */
     public void reportDivergence(int group) {
-        members.blocking()
+        parts.blocking()
                 .execute(() -> incidents.report(
                         DamageScope.ofDivergence(group), Replica.nameOf(group) + " differs from the majority"));
     }
@@ -173,7 +194,7 @@ public final class ReplicaRepairs implements Worker {
         Set<Integer> running = replicas().stream()
                 .filter(replica -> !Readiness.isFailed(replica))
                 .map(Replica.Status::group)
-                .filter(members.directory().node()::holds)
+                .filter(parts.directory().node()::holds)
                 .collect(Collectors.toSet());
         Set<Integer> intact = new HashSet<>(running);
         intact.removeAll(isolation.damagedGroups());
@@ -185,7 +206,7 @@ public final class ReplicaRepairs implements Worker {
     }
 
     private List<Replica.Status> replicas() {
-        return members.consensus().replicas().stream().map(Replica::status).toList();
+        return parts.consensus().replicas().stream().map(Replica::status).toList();
     }
 
     /** Restarts what a read error has stopped. A suspicion would not survive a restart of the process. */
@@ -208,13 +229,13 @@ public final class ReplicaRepairs implements Worker {
                         stopReplicas(failed);
                     }
                 },
-                members.blocking());
+                parts.blocking());
     }
 
     /** The membership starts them again from what the store has, as after a crash. */
     private void stopReplicas(Collection<Integer> groups) {
-        groups.forEach(members.consensus()::stop);
-        groups.forEach(members.replicas()::close);
+        groups.forEach(parts.consensus()::stop);
+        groups.forEach(parts.replicas()::close);
     }
 
     private void describeIncidents() {
@@ -235,12 +256,12 @@ public final class ReplicaRepairs implements Worker {
                 .thenCompose(done -> repairConfirmed())
                 .thenCompose(done -> incidents.in(Stage.REBUILDING).isEmpty()
                         ? DONE
-                        : CompletableFuture.runAsync(this::finishRebuilding, members.blocking()));
+                        : CompletableFuture.runAsync(this::finishRebuilding, parts.blocking()));
     }
 
     private RepairPlanner plan(PoolHealth health) {
         return new RepairPlanner(
-                members.placement().get(),
+                parts.placement().get(),
                 replicas(),
                 health,
                 copies.verified(health),
@@ -249,7 +270,7 @@ public final class ReplicaRepairs implements Worker {
 
     /** Discards outdated states that leave no room for the Raft snapshots that will replace them. */
     private CompletionStage<Void> makeRoomForSnapshots() {
-        List<Replica> cramped = members.consensus().replicas().stream()
+        List<Replica> cramped = parts.consensus().replicas().stream()
                 .filter(Replica::needsSpaceOfItsState)
                 .toList();
         if (cramped.isEmpty()) {
@@ -265,7 +286,7 @@ public final class ReplicaRepairs implements Worker {
                                     .collect(Collectors.toCollection(TreeSet::new)));
                             copies.forgetVerified();
                         },
-                        members.blocking());
+                        parts.blocking());
     }
 
     /** Deletes the files that were set aside before the missing replicas arrive, which may need their space. */
@@ -273,9 +294,9 @@ public final class ReplicaRepairs implements Worker {
         if (incidents.in(Stage.SET_ASIDE).isEmpty()) {
             return DONE;
         }
-        Placement placement = members.placement().get();
+        Placement placement = parts.placement().get();
         Set<Integer> missing = new TreeSet<>(
-                placement.version() == 0 ? List.of(Replica.CATALOGUE) : placement.groupsTouching(members.self()));
+                placement.version() == 0 ? List.of(Replica.CATALOGUE) : placement.groupsTouching(parts.self()));
         missing.removeAll(health().running());
         return copies.verify(missing)
                 .thenAcceptAsync(
@@ -292,7 +313,7 @@ public final class ReplicaRepairs implements Worker {
                                         health);
                             }
                         },
-                        members.blocking());
+                        parts.blocking());
     }
 
     private CompletionStage<Void> repairConfirmed() {
@@ -315,7 +336,7 @@ public final class ReplicaRepairs implements Worker {
                                     perform(Stage.CONFIRMED, stepForConfirmed(latest), latest);
                                 }
                             },
-                            members.blocking());
+                            parts.blocking());
         });
     }
 
@@ -381,7 +402,7 @@ public final class ReplicaRepairs implements Worker {
 
     private boolean tryDiscard(Set<Integer> groups) {
         stopReplicas(groups);
-        if (!members.replicas().bootstraps().isEmpty()) {
+        if (!parts.replicas().bootstraps().isEmpty()) {
             // A split has just passed data to a group that has not been verified. The replicas start again.
             return false;
         }
@@ -394,7 +415,7 @@ public final class ReplicaRepairs implements Worker {
 
     private void finishRebuilding() {
         List<Incident> rebuilding = incidents.in(Stage.REBUILDING);
-        if (parts.isWhole().getAsBoolean()) {
+        if (isWhole.getAsBoolean()) {
             incidents.advance(rebuilding::contains, Stage.REPAIRED);
             obstacles.clear(Stage.REBUILDING);
             LOG.info("repaired damaged data incidents={}", rebuilding.size());

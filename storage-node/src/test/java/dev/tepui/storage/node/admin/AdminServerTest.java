@@ -4,13 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
-import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.consensus.StateMachine;
-import dev.tepui.storage.group.statemachine.GroupStateMachine;
-import dev.tepui.storage.group.statemachine.state.Shard;
-import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
@@ -27,7 +22,6 @@ import dev.tepui.storage.pool.membership.Membership;
 import dev.tepui.storage.pool.membership.NoRepairs;
 import dev.tepui.storage.pool.membership.NodeDirectory;
 import dev.tepui.storage.pool.membership.Readiness;
-import dev.tepui.storage.pool.membership.ReplicaStates;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
 import dev.tepui.storage.pool.placement.FakePoolTime;
 import dev.tepui.storage.pool.placement.Groups;
@@ -114,7 +108,18 @@ class AdminServerTest {
         AdminRoutes routes = new AdminRoutes();
         new ProbeAdmin(Runnable::run, () -> readiness, service, () -> failures, registry, () -> Tenants.NONE)
                 .register(routes, token);
-        new MemberAdmin(status, membership, new LeadershipBalancer(parts, (where, group) -> Optional.empty()))
+        new MemberAdmin(
+                        status,
+                        membership,
+                        new LeadershipBalancer(
+                                new LeadershipBalancer.Parts(
+                                        parts.placement(),
+                                        parts.self(),
+                                        parts.consensus(),
+                                        parts.scheduler(),
+                                        parts.ready(),
+                                        membership::pollReadiness),
+                                (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);
         AdminServer.Guard guard = new AdminServer.Guard(identity, token, membership::poolId, TlsExample::state);
@@ -463,37 +468,5 @@ class AdminServerTest {
         server.stop().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
 
         assertThatThrownBy(() -> call("GET", "/live", "")).isInstanceOf(IOException.class);
-    }
-
-    /** A stub that stores nothing. */
-    private static final class NoStates implements ReplicaStates {
-        @Override
-        public List<Consensus.Bootstrap> bootstraps() {
-            return List.of();
-        }
-
-        @Override
-        public void bootstrapped(int group) {
-            // Nothing is kept.
-        }
-
-        @Override
-        public void flush() {
-            // Nothing is kept.
-        }
-
-        @Override
-        public StateMachine open(int group) {
-            return new GroupStateMachine(new Shard(group, 0, 0), new MemoryStore());
-        }
-
-        @Override
-        public void joined(int group) {}
-
-        @Override
-        public void close(int group) {}
-
-        @Override
-        public void remove(int group) {}
     }
 }

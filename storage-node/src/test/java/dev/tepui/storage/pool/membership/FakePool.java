@@ -140,8 +140,15 @@ final class FakePool {
                     Runnable::run,
                     () -> ready);
             membership = new Membership(parts, new NoRepairs());
-            leadership =
-                    new LeadershipBalancer(parts, (where, group) -> Optional.of(PreferredLeaders.of(where, group)));
+            leadership = new LeadershipBalancer(
+                    new LeadershipBalancer.Parts(
+                            parts.placement(),
+                            parts.self(),
+                            parts.consensus(),
+                            parts.scheduler(),
+                            parts.ready(),
+                            membership::pollReadiness),
+                    (where, group) -> Optional.of(PreferredLeaders.of(where, group)));
             messages = new MessageDispatcher();
             membership.registerHandlers(messages);
             network.at(self.address()).handle(messages);
