@@ -6,6 +6,7 @@ import dev.tepui.storage.node.ExitCode;
 import dev.tepui.storage.node.Node;
 import dev.tepui.storage.node.NodeOpener;
 import dev.tepui.storage.node.training.RequestWarmUp;
+import java.security.Security;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +28,9 @@ public final class Main {
         long begin = System.nanoTime();
         // The JDK keeps only five idle connections for each host, and a migration polls up to 32 shards at a time.
         System.getProperties().putIfAbsent("http.maxConnections", "64");
+        // A new peer's name resolves only once its pod runs. The JDK would cache the failure for ten seconds, and its
+        // security property takes precedence over any JVM flag.
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         try {
             Configuration configuration = Configuration.from(System.getenv());
             configuration.egress().install();

@@ -1,8 +1,5 @@
 package dev.tepui.e2e.kube.kubelet;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +7,7 @@ import java.util.Map;
 
 /**
  * A Java application that replaces a container image and runs on this process's JDK. It resolves names only through the
- * cluster's hosts file, and caches results for at most a second.
+ * cluster's hosts file.
  *
  * @param options JVM options and {@code @file} references, may be empty
  * @param classPath class path, or null when the options name what to run
@@ -18,15 +15,11 @@ import java.util.Map;
  */
 public record JavaProgram(List<String> options, String classPath, List<String> main) implements LocalImages.Launcher {
 
-    /** Failed lookups are not cached, because a member looks up its peers before they exist. */
-    private static final String SECURITY = "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=0\n";
-
     @Override
     public List<String> command(LocalImages.PodPaths surroundings) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Djdk.net.hosts.file=" + surroundings.hostsFile());
-        command.add("-Djava.security.properties=" + securityProperties(surroundings.temporary()));
         command.add("-Djava.io.tmpdir=" + surroundings.temporary());
         command.add("-Dvertx.disableDnsResolver=true");
         command.addAll(options);
@@ -46,13 +39,5 @@ public record JavaProgram(List<String> options, String classPath, List<String> m
             command.addAll(command(surroundings));
             return command;
         };
-    }
-
-    private static Path securityProperties(Path directory) {
-        try {
-            return Files.writeString(directory.resolve("java.security"), SECURITY);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
