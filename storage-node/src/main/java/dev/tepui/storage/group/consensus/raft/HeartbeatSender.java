@@ -83,7 +83,6 @@ final class HeartbeatSender implements AutoCloseable {
         stretchTimeouts();
         Map<Endpoint, List<Repetition>> due = new HashMap<>();
         for (RaftReplica replica : replicas) {
-            replica.scanBarriers();
             if (replica.isWithdrawn()) {
                 continue;
             }

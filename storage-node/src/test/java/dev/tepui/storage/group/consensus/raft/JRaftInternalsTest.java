@@ -32,9 +32,10 @@ class JRaftInternalsTest {
     /** A field can keep its name and change its meaning or its lock. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            core/IteratorImpl           | a1e926e4 | JRaftFields
+            core/IteratorWrapper        | bc8db365 | JRaftFields
             core/NodeImpl               | a5c5263e | JRaftFields, LeaderLease and the error texts in Proposal
             core/Replicator             | 399f19c8 | JRaftFields and IdleFollower
-            core/ReadOnlyServiceImpl    | 4c9387e2 | JRaftFields
             storage/impl/LogManagerImpl | bba46cab | JRaftFields, FollowerBacklog and LogWriter
             util/CRC64                  | f9fda0f4 | our CRC64
             util/DisruptorBuilder       | 7ae7e650 | our DisruptorBuilder and SharedDisruptor

@@ -392,7 +392,7 @@ public final class RaftGroupsBenchmark {
             long start = System.nanoTime();
             String gone = addresses.getFirst();
             while (consensus.replicas().stream()
-                    .anyMatch(r -> r.leader().isEmpty() || r.leader().get().equals(gone))) {
+                    .anyMatch(r -> r.leader().orElse(gone).equals(gone))) {
                 pause(5);
             }
             System.out.println("result ms=" + (System.nanoTime() - start) / 1e6);

@@ -2,14 +2,12 @@ package dev.tepui.storage.group.consensus.raft.jraft;
 
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.Iterator;
-import com.alipay.sofa.jraft.ReadOnlyService;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.IteratorImpl;
 import com.alipay.sofa.jraft.core.IteratorWrapper;
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.core.ReadOnlyServiceImpl;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.LogEntry;
@@ -26,13 +24,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongSupplier;
 
 /**
  * Accesses the private fields of JRaft 1.4.1 where its API lacks a function or would block. With a version that lacks
- * one, no replica starts.
+ * one, no replica starts. docs/decisions/replication.md has the measured benefit of each use.
  */
 public final class JRaftFields {
     // Combined heartbeats and leases. Idle groups would otherwise exchange messages in proportion to their number.
@@ -41,18 +38,13 @@ public final class JRaftFields {
     private static final VarHandle HAS_SUCCEEDED = field(Replicator.class, "hasSucceeded", boolean.class);
     private static final VarHandle REPLICATORS = field(NodeImpl.class, "replicatorGroup", ReplicatorGroup.class);
 
-    // Longer timeouts on a member that is short of CPU, whose elections would otherwise never finish.
+    // Longer timeouts on a member that is short of CPU, whose candidates would otherwise time out too early.
     private static final VarHandle VOTE_TIMER = field(NodeImpl.class, "voteTimer", RepeatedTimer.class);
 
     // Status without the group's lock, which a replica holds while it syncs a vote to a slow disk.
     private static final VarHandle APPLIER = field(NodeImpl.class, "fsmCaller", FSMCaller.class);
     private static final VarHandle CONFIGURATION = field(NodeImpl.class, "conf", ConfigurationEntry.class);
     private static final VarHandle READ_LOCK = field(NodeImpl.class, "readLock", Lock.class);
-
-    // One scan for overlooked reads on a shared thread, instead of one thread for each group.
-    private static final VarHandle READS = field(NodeImpl.class, "readOnlyService", ReadOnlyService.class);
-    private static final VarHandle READ_SCANNER =
-            field(ReadOnlyServiceImpl.class, "scheduledExecutorService", ScheduledExecutorService.class);
 
     // Stepping down during a membership change, when JRaft rejects a transfer of leadership.
     private static final VarHandle WRITE_LOCK = field(NodeImpl.class, "writeLock", Lock.class);
@@ -207,19 +199,5 @@ public final class JRaftFields {
         long last = (long) FOLLOWER_CONTACT.getVolatile(replicator);
         // If this fails, JRaft has just recorded another acknowledgement.
         FOLLOWER_CONTACT.compareAndSet(replicator, last, Math.max(last, sentMillis));
-    }
-
-    /** Ends the replica's thread that completes overlooked reads. The caller must use {@link #scanReads} instead. */
-    public static void stopReadScanner(NodeImpl replica) {
-        ((ScheduledExecutorService) READ_SCANNER.get(reads(replica))).shutdown();
-    }
-
-    /** Completes the reads that began to wait for an entry just after it was applied. */
-    public static void scanReads(NodeImpl replica) {
-        reads(replica).onApplied(applier(replica).getLastAppliedIndex());
-    }
-
-    private static ReadOnlyServiceImpl reads(NodeImpl replica) {
-        return (ReadOnlyServiceImpl) (ReadOnlyService) READS.get(replica);
     }
 }

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import dev.tepui.storage.group.consensus.Consensus.GroupSpec;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.group.consensus.raft.jraft.JRaftFields;
 import dev.tepui.storage.group.consensus.raft.jraft.JRaftOptions;
 import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
 import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
@@ -43,7 +42,6 @@ public record NodeStarter(
                     rejected,
                     rejected != null && rejected.unwritable());
         }
-        JRaftFields.stopReadScanner(node);
     }
 
     /**

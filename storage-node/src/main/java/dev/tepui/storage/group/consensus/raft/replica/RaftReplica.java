@@ -229,13 +229,6 @@ public final class RaftReplica implements Replica, JRaftStateMachine.Listener {
         return result.whenComplete((passed, failure) -> barriers.remove(result));
     }
 
-    /** Completes the barriers that JRaft has overlooked. Non-blocking; call it periodically. */
-    public void scanBarriers() {
-        if (!barriers.isEmpty()) {
-            RaftThreads.execute(() -> JRaftFields.scanReads(node));
-        }
-    }
-
     /** Returns whether no other replica can currently lead the group. */
     public boolean holdsLease() {
         return lease.holds(leadTerm);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lease, and the work that must not block event loops or the Raft loop. */
 @Timeout(120)
@@ -81,9 +83,10 @@ class RaftReplicaTest {
     }
 
     /** JRaft holds this lock while it syncs a vote. */
-    @Test
-    void shouldNotBlockWhileJRaftHoldsItsLock() throws ReflectiveOperationException {
-        RaftReplica replica = (RaftReplica) pool.leader(0).replica(0);
+    @ParameterizedTest(name = "leads={0}")
+    @ValueSource(booleans = {true, false})
+    void shouldNotBlockWhileJRaftHoldsItsLock(boolean leads) throws ReflectiveOperationException {
+        RaftReplica replica = (RaftReplica) (leads ? pool.leader(0) : pool.follower(0)).replica(0);
         Field field = NodeImpl.class.getDeclaredField("writeLock");
         field.setAccessible(true);
         Lock lock = (Lock) field.get(replica.node());
