@@ -41,7 +41,7 @@ reasons:
   PoolNotReady:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
-    action: Check the `Ready` condition of the StoragePool.
+    action: Check the `Ready` condition of the StoragePool. A default pool appears within seconds.
     see: failures.md#first-steps
   PoolUnreachable:
     StoragePool: Ready=Unknown, Reconciling=True
