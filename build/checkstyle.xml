@@ -74,6 +74,11 @@
     <module name="IllegalImport">
       <property name="illegalPkgs" value="sun, junit.framework, org.mockito"/>
     </module>
+    <module name="IllegalImport">
+      <property name="regexp" value="true"/>
+      <property name="illegalClasses" value=".*\.Assumptions(\..*)?, org\.junit\.jupiter\.api\.Disabled"/>
+      <message key="import.illegal" value="Skip a test only with TestEnvironment.assumeSupported."/>
+    </module>
     <module name="RegexpSinglelineJava">
       <property name="format" value="\b(TODO|FIXME|XXX)\b"/>
       <property name="message" value="File an issue or do it now."/>

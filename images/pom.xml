@@ -116,6 +116,12 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>dev.tepui</groupId>
+      <artifactId>tepui-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <version>${junit.version}</version>

@@ -1,6 +1,7 @@
 package dev.tepui.images;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Runs an image with the confinement of a pod's container: a read-only root file system, the image's user, and only the
@@ -79,7 +79,7 @@ final class Container implements AutoCloseable {
         try {
             Tool.run(List.of("unshare", "--mount", "/usr/sbin/chroot", "/", "true"), Map.of(), false);
         } catch (IllegalStateException | UncheckedIOException e) {
-            Assumptions.abort("Unsupported environment: cannot mount and chroot: " + e.getMessage());
+            TestEnvironment.assumeSupported(false, "cannot mount and chroot: " + e.getMessage());
         }
     }
 

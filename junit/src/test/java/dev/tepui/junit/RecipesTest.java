@@ -1,10 +1,10 @@
 package dev.tepui.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.testing.Slow;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +50,9 @@ class RecipesTest {
     void shouldPassTheVitestExample() throws Exception {
         Path installed = Path.of("target/vitest").toAbsolutePath();
         Path lock = installed.resolve("package-lock.json");
-        assumeTrue(
-                Files.exists(lock) && Files.mismatch(lock, EXAMPLES.resolve("vitest/package-lock.json")) < 0,
-                "Vitest is not installed, or is out of date");
+        TestEnvironment.requireInstalled(
+                "The current version of Vitest",
+                Files.exists(lock) && Files.mismatch(lock, EXAMPLES.resolve("vitest/package-lock.json")) < 0);
         copyExample("vitest");
         Files.createSymbolicLink(project.resolve("node_modules"), installed.resolve("node_modules"));
 
@@ -68,7 +68,7 @@ class RecipesTest {
                 python = Optional.of(candidate);
             }
         }
-        assumeTrue(python.isPresent(), "Python with boto3 and pytest is not installed");
+        TestEnvironment.requireInstalled("Python with boto3 and pytest", python.isPresent());
         copyExample("pytest");
 
         assertPasses(run(python.orElseThrow(), "-m", "pytest"), "2 passed");

@@ -1,8 +1,8 @@
 package dev.tepui.crd.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class Promtool {
     private Promtool() {}
 
-    /** Asserts that promtool succeeds; aborts the test if it is not installed. */
+    /** Asserts that promtool succeeds. */
     static void run(String... arguments) throws IOException, InterruptedException {
         List<String> command =
                 Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList();
@@ -19,8 +19,7 @@ final class Promtool {
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException notInstalled) {
-            abort("promtool is not installed");
-            return;
+            throw TestEnvironment.notInstalled("promtool");
         }
         String output = new String(process.getInputStream().readAllBytes());
         assertThat(process.waitFor())

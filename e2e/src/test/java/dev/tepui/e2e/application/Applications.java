@@ -38,7 +38,7 @@ public final class Applications {
                         Python.script("application.py").toString()));
     }
 
-    /** Skips the test if the SDK of a language is not installed. */
+    /** Fails the test if the SDK of a language is not installed. */
     public static void requireSdks() throws IOException {
         ExternalCommand.require("the AWS SDK for JavaScript", JavaScript.isInstalled());
         ExternalCommand.require("the AWS SDK for Python", Python.find().isPresent());

@@ -1,7 +1,6 @@
 package dev.tepui.e2e.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.EtcdCluster;
@@ -12,6 +11,7 @@ import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.testing.ProjectFiles;
 import dev.tepui.testing.Slow;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldCompareSlowDisksWithPostgresql() throws IOException {
-        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
+        TestEnvironment.assumeSupported(ControlGroups.areAvailable(), "control groups need root");
         Prerequisites.orSkip(PostgresCluster::binaries);
 
         assertThat(report(Size.DISKS_SMOKE))
@@ -110,7 +110,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldCompareThreeCellsWithOne() throws IOException {
-        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
+        TestEnvironment.assumeSupported(ControlGroups.areAvailable(), "control groups need root");
         assertThat(report(Size.CELLS_SMOKE)).contains("| GetItem strong |", "| PutItem, Zipf-distributed keys |");
     }
 
@@ -123,7 +123,7 @@ class BenchmarkSmokeTest {
     @Slow
     @Test
     void shouldMeasureOperationsOnALargeTable() throws IOException {
-        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
+        TestEnvironment.assumeSupported(ControlGroups.areAvailable(), "control groups need root");
         assertThat(report(Size.DATA_SMOKE)).contains("| rebuild | 1,000 |", "| restore | 1,000 |");
     }
 

@@ -1,13 +1,12 @@
 package dev.tepui.e2e.conformance;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.testing.GoldenFile;
 import dev.tepui.testing.ProjectFiles;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +53,8 @@ class JavaScriptSdkTest {
 
     @Test
     void shouldExportFilteredItemsAndPutThemInBulk() throws IOException {
-        assumeTrue(endpoint.buckets() != null, "The test reads and writes the files of the pool's buckets");
+        TestEnvironment.assumeSupported(
+                endpoint.buckets() != null, "the test reads and writes the files of the pool's buckets");
         run("bulk.test.mjs");
     }
 

@@ -1,9 +1,9 @@
 package dev.tepui.e2e.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.testing.SearchPath;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,10 +47,10 @@ public record ExternalCommand(String name, Map<String, String> environment, Path
         return SearchPath.find(name).isPresent();
     }
 
-    /** Skips the test if a tool is not installed. {@code make test-system} fails on such a skip. */
+    /** Fails the test if a tool is not installed. */
     public static void require(String what, boolean isThere) {
         Prerequisites.requireSystemRun();
-        assumeTrue(isThere, what + " is not installed");
+        TestEnvironment.requireInstalled(what, isThere);
     }
 
     /** The command, not started yet. */

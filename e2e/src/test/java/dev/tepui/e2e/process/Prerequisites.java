@@ -2,7 +2,7 @@ package dev.tepui.e2e.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Assumptions;
+import dev.tepui.testing.TestEnvironment;
 
 /** Skips tests whose prerequisites this machine does not meet. */
 public final class Prerequisites {
@@ -20,15 +20,15 @@ public final class Prerequisites {
                 .isTrue();
     }
 
-    /** Runs an action, or skips the test with the reason if a prerequisite is missing. */
+    /** Runs an action, and skips the test if the machine cannot support it. A missing tool fails the test. */
     public static void orSkip(Runnable action) {
         requireSystemRun();
         try {
             action.run();
         } catch (MissingToolException e) {
-            Assumptions.abort(e.getMessage());
+            throw e;
         } catch (MissingPrerequisiteException e) {
-            Assumptions.abort("Unsupported environment: " + e.getMessage());
+            TestEnvironment.assumeSupported(false, e.getMessage());
         }
     }
 }

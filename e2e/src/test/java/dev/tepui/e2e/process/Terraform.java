@@ -1,9 +1,8 @@
 package dev.tepui.e2e.process;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.tepui.testing.ProjectFiles;
 import dev.tepui.testing.SearchPath;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +19,14 @@ public final class Terraform {
     private final ExternalCommand program;
 
     /**
-     * Prepares a working directory. Skips the test if Terraform is not installed.
+     * Prepares a working directory. Fails the test if Terraform is not installed.
      *
      * @param configuration a file in src/test/terraform
      * @param variables the values of that file's variables
      */
     public Terraform(Path directory, String configuration, Map<String, String> variables) throws IOException {
         Path provider = provider();
-        assumeTrue(provider != null, "Terraform and its provider for AWS are not on the PATH");
+        TestEnvironment.requireInstalled("Terraform with its provider for AWS", provider != null);
         Files.copy(
                 ProjectFiles.find().root().resolve("e2e/src/test/terraform").resolve(configuration),
                 directory.resolve("main.tf"));

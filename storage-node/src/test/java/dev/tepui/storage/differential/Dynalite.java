@@ -1,8 +1,8 @@
 package dev.tepui.storage.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +30,9 @@ final class Dynalite implements AutoCloseable {
         this.port = port;
     }
 
-    /** Starts a server. Skips the test if dynalite is not installed. */
+    /** Starts a server. */
     static Dynalite start() throws IOException {
-        assumeTrue(isInstalled(), "dynalite is not installed");
+        TestEnvironment.requireInstalled("dynalite", isInstalled());
         Path log = INSTALLED.resolve("errors.log");
         Process process = new ProcessBuilder("node", "--eval", SCRIPT)
                 .directory(INSTALLED.toFile())

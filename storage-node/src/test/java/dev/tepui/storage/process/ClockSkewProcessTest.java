@@ -4,10 +4,10 @@ import static dev.tepui.storage.process.PoolOfProcesses.PATIENCE;
 import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class ClockSkewProcessTest {
                     .map(directory -> directory.resolve("faketime/libfaketimeMT.so.1"))
                     .filter(Files::exists)
                     .findFirst();
-            assumeTrue(library.isPresent(), "libfaketime is not installed");
+            TestEnvironment.requireInstalled("libfaketime", library.isPresent());
             return Map.of(
                     "LD_PRELOAD", library.get().toString(),
                     "FAKETIME", "+25h",

@@ -1,12 +1,12 @@
 package dev.tepui.storage.process;
 
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.Assumptions;
 
 /** A small in-memory file system for disk-full tests. Requires permission to mount. */
 public final class SmallDisk implements AutoCloseable {
@@ -20,9 +20,9 @@ public final class SmallDisk implements AutoCloseable {
     /** Mounts the file system, or skips the test if mounting is not permitted. */
     public static SmallDisk mount(Path root, int mebibytes) throws IOException, InterruptedException {
         Files.createDirectories(root);
-        Assumptions.assumeTrue(
+        TestEnvironment.assumeSupported(
                 run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", root.toString()),
-                "Unsupported environment: cannot mount a tmpfs");
+                "cannot mount a tmpfs");
         return new SmallDisk(root);
     }
 

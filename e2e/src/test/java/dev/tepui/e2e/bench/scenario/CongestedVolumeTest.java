@@ -1,7 +1,6 @@
 package dev.tepui.e2e.bench.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.tepui.e2e.bench.load.Dataset;
 import dev.tepui.e2e.bench.load.Load;
@@ -17,6 +16,7 @@ import dev.tepui.e2e.process.Prerequisites;
 import dev.tepui.testing.ProjectFiles;
 import dev.tepui.testing.Slow;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class CongestedVolumeTest {
 
     @Test
     void shouldThrottleWritesWithoutAStall(@TempDir Path directory) throws IOException {
-        assumeTrue(ControlGroups.areAvailable(), "control groups need root");
+        TestEnvironment.assumeSupported(ControlGroups.areAvailable(), "control groups need root");
         ProjectFiles project = ProjectFiles.find();
         PodVolumes volumes = new PodVolumes(directory);
         StandalonePool member = StandalonePool.prepare(directory, 1, addresses -> SMALL_STORE);

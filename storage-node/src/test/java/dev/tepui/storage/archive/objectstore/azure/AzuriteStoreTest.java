@@ -12,6 +12,7 @@ import dev.tepui.storage.archive.objectstore.remote.Timeouts;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.Ports;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,7 @@ class AzuriteStoreTest extends ObjectStoreContract {
     @BeforeAll
     static void start() throws IOException {
         Path program = Path.of("target/azurite/node_modules/.bin/azurite-blob").toAbsolutePath();
-        Assumptions.assumeTrue(Files.exists(program), "Azurite is missing; run build/install-clients");
+        TestEnvironment.requireInstalled("Azurite", Files.exists(program));
         azurite = new ServerProcess(
                 List.of(
                         program.toString(),

@@ -1,5 +1,6 @@
 package dev.tepui.storage.archive.objectstore.remote;
 
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.Assumptions;
 
 /** The process of an object store that {@code build/install-clients} has installed. */
 public final class ServerProcess implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class ServerProcess implements AutoCloseable {
         process = builder.start();
     }
 
-    /** Returns the path of a program in the cache or on the PATH. Skips the test if it is not installed. */
+    /** Returns the path of a program in the cache or on the PATH. Fails the test if it is not installed. */
     public static String installed(String folder, String program) {
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
         Stream<Path> onPath = Stream.of(System.getenv("PATH").split(":")).map(entry -> Path.of(entry, program));
@@ -36,7 +36,7 @@ public final class ServerProcess implements AutoCloseable {
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()
-                .orElseGet(() -> Assumptions.abort(program + " is missing; run build/install-clients"));
+                .orElseThrow(() -> TestEnvironment.notInstalled(program));
     }
 
     /** Retries a request until the server has started. */

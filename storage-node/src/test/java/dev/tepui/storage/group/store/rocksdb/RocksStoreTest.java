@@ -13,6 +13,7 @@ import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.SystemTest;
+import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -372,9 +372,8 @@ class RocksStoreTest {
     @Test
     void shouldLoseNothingFlushedWhenTheDiskIsFull() throws Exception {
         Path disk = Files.createDirectory(directory.resolve("disk"));
-        Assumptions.assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=6m", "tmpfs", disk.toString()),
-                "Unsupported environment: cannot mount a tmpfs");
+        TestEnvironment.assumeSupported(
+                run("mount", "-t", "tmpfs", "-o", "size=6m", "tmpfs", disk.toString()), "cannot mount a tmpfs");
         try {
             int flushed = 0;
             Path data = disk.resolve("data");
