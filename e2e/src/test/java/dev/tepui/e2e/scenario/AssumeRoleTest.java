@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
+import dev.tepui.e2e.cluster.LocalCluster;
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.process.Terraform;
 import dev.tepui.testing.Slow;
 import dev.tepui.testing.SystemTest;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,11 +64,14 @@ class AssumeRoleTest {
                 "backend",
                 "{apiGroups: [''], resources: [serviceaccounts], resourceNames: [customer], "
                         + "verbs: [assume, tag-session]}");
-        backend = await().atMost(PATIENCE).ignoreExceptions().until(() -> tenant.key("backend"), key -> {
-            try (StsClient sts = sts(key)) {
-                return sts.getCallerIdentity().arn().contains(".backend/");
-            }
-        });
+        // Each kubelet delivers the key at its own time, and the Service may select any member.
+        for (String zone : LocalCluster.ZONES) {
+            backend = await().atMost(PATIENCE).ignoreExceptions().until(() -> tenant.key("backend"), key -> {
+                try (StsClient sts = sts(cluster.memberEndpoint(zone), key)) {
+                    return sts.getCallerIdentity().arn().contains(".backend/");
+                }
+            });
+        }
     }
 
     @AfterEach
@@ -77,9 +82,9 @@ class AssumeRoleTest {
         }
     }
 
-    private StsClient sts(AwsCredentials key) {
+    private static StsClient sts(URI endpoint, AwsCredentials key) {
         return StsClient.builder()
-                .endpointOverride(cluster.endpoint())
+                .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(key))
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
@@ -97,7 +102,7 @@ class AssumeRoleTest {
         join(started);
         Tag ada = Tag.builder().key("customer").value("ada").build();
 
-        try (StsClient sts = sts(backend);
+        try (StsClient sts = sts(cluster.endpoint(), backend);
                 var provider = StsAssumeRoleCredentialsProvider.builder()
                         .stsClient(sts)
                         .refreshRequest(request -> request.roleArn(role("customer"))
