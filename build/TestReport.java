@@ -10,10 +10,11 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * Summarizes the Surefire reports of several Maven runs: the slowest classes, the skipped tests and the failed tests.
- * Exits with 1 if no test ran or a test failed.
+ * Summarizes the given Surefire report directories: the slowest classes, the skipped tests and the failed tests. Exits
+ * with 1 if no test ran, a test failed, or a test was skipped although the machine supports it.
  */
 final class TestReport {
+    private static final String UNSUPPORTED = "(Unsupported environment|Disabled on operating system): .*";
     private static final int SLOWEST = 10;
     private static final int EXCERPT_LINES = 20;
     private static final int EXCERPT_COLUMNS = 240;
@@ -92,6 +93,10 @@ final class TestReport {
         }
         skippedByReason.forEach(
                 (reason, types) -> System.out.println("Skipped in " + String.join(", ", types) + ": " + reason));
+        boolean skipsAreAllowed = skippedByReason.keySet().stream().allMatch(reason -> reason.matches(UNSUPPORTED));
+        if (!skipsAreAllowed) {
+            System.out.println("The run fails, because a test may be skipped only if the machine cannot support it.");
+        }
         messageByFailedTest.forEach((test, message) -> System.out.print("Failed: " + test + "\n" + excerpt(message)));
         if (failed > 0) {
             System.out.println("The output of each test class is in target/surefire-reports of its module.");
@@ -100,6 +105,6 @@ final class TestReport {
             System.out.println("No test ran. A slow test needs SLOW=1.");
         }
         System.out.printf("%d passed, %d failed, %d skipped%n", passed, failed, skipped);
-        return !secondsByClass.isEmpty() && failed == 0;
+        return !secondsByClass.isEmpty() && failed == 0 && skipsAreAllowed;
     }
 }

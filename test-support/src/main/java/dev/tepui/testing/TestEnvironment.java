@@ -22,7 +22,7 @@ public final class TestEnvironment {
 
     /** Skips the test if the machine lacks what no installation can provide, such as root. */
     public static void assumeSupported(boolean isSupported, String reason) {
-        // Checkstyle rejects the import, so that tests have no other way to skip.
+        // Checkstyle rejects the import. build/TestReport.java accepts a skip by this prefix of its reason.
         org.junit.jupiter.api.Assumptions.assumeTrue(isSupported, "Unsupported environment: " + reason);
     }
 }
