@@ -12,6 +12,7 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.testing.SystemTest;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -148,6 +149,13 @@ class TenantLimitsTest {
             await().atMost(PATIENCE)
                     .until(() -> client.listTables().tableNames().isEmpty());
         }
+        // The deletion of a namespace removes its objects in any order, so the Backup can be the last one.
+        cluster.cluster().client().services().inNamespace(tenant.name).delete();
+        await("the Service is restored")
+                .atMost(PATIENCE)
+                .until(() -> !tenant.names(Service.class).isEmpty());
+        assertThat(entry().orElseThrow().state()).isEqualTo(PoolTenantStatus.State.Active);
+
         tenant.delete();
         await("the account is removed").atMost(PATIENCE).until(() -> entry().isEmpty());
     }

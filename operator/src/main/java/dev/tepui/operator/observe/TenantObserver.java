@@ -1,6 +1,7 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.TenantEntry;
+import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.PoolSharing;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -73,6 +74,13 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
                     .filter(tenant -> tenant.state() == TenantEntry.State.RECOVERED)
                     .forEach(tenant -> wanting.add(tenant.namespace()));
         }
+        // A Backup needs the account to delete its backup, and a deletion of the namespace can remove the Service
+        // first.
+        for (Tenancy tenancy : Tenancy.allOf(pool)) {
+            if (tenancy.isTenant() && !wanting.contains(tenancy.namespace()) && hasBackups(tenancy, context)) {
+                wanting.add(tenancy.namespace());
+            }
+        }
         wanting.remove(names.namespace());
         Map<String, List<HasMetadata>> others = byNamespace(Stream.concat(
                 cache(Service.class, context).list(service -> !Labels.leadsTo(service, names)),
@@ -87,6 +95,18 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
         Map<String, Namespace> namespaces = context.getClient().namespaces().list().getItems().stream()
                 .collect(Collectors.toMap(namespace -> namespace.getMetadata().getName(), namespace -> namespace));
         return new ObservedTenants(pool, isDefault, namespaces, requests);
+    }
+
+    /** Reads the Kubernetes API, which is rarely necessary, instead of caching all Backups a second time. */
+    private static boolean hasBackups(Tenancy tenancy, Context<StoragePool> context) {
+        return PersistentVolumes.ifPermitted(() -> context.getClient()
+                        .resources(Backup.class)
+                        .inNamespace(tenancy.namespace())
+                        .list()
+                        .getItems())
+                .orElse(List.of())
+                .stream()
+                .anyMatch(backup -> Tenancy.of(backup).equals(tenancy));
     }
 
     private static Map<String, List<Service>> services(PoolNames pool, Context<StoragePool> context) {
