@@ -26,7 +26,7 @@ public final class SmallDisk implements AutoCloseable {
         return new SmallDisk(root);
     }
 
-    void resize(int mebibytes) throws IOException, InterruptedException {
+    public void resize(int mebibytes) throws IOException, InterruptedException {
         if (!run("mount", "-o", "remount,size=" + mebibytes + "m", root.toString())) {
             throw new IOException("cannot resize " + root);
         }

@@ -11,9 +11,9 @@ import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.WriteBatch;
+import dev.tepui.storage.process.SmallDisk;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.SystemTest;
-import dev.tepui.testing.TestEnvironment;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -371,31 +371,17 @@ class RocksStoreTest {
     @SystemTest
     @Test
     void shouldLoseNothingFlushedWhenTheDiskIsFull() throws Exception {
-        Path disk = Files.createDirectory(directory.resolve("disk"));
-        TestEnvironment.assumeSupported(
-                run("mount", "-t", "tmpfs", "-o", "size=6m", "tmpfs", disk.toString()), "cannot mount a tmpfs");
-        try {
+        try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 6)) {
             int flushed = 0;
-            Path data = disk.resolve("data");
+            Path data = disk.root.resolve("data");
             try (RocksStore store = RocksStore.open(data, SMALL)) {
                 flushed = fillUntilItFails(store);
             } catch (StoreException e) {
                 assertThat(e).hasMessageContaining("flushing to");
             }
-            assertThat(run("mount", "-o", "remount,size=64m", disk.toString())).isTrue();
+            disk.resize(64);
             assertHolds(RocksStore.open(data, SMALL), flushed);
-        } finally {
-            run("umount", "-l", disk.toString());
         }
-    }
-
-    private static boolean run(String... command) throws Exception {
-        return new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                == 0;
     }
 
     /** Returns how many batches were flushed before the first failure. */
