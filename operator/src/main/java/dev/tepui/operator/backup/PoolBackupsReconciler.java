@@ -91,10 +91,7 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
      * backup does.
      */
     private static void createMissingResources(Tenancy tenancy, List<BackupState> backups, KubernetesClient client) {
-        List<Backup> resources =
-                client.resources(Backup.class).inNamespace(tenancy.namespace()).list().getItems().stream()
-                        .filter(backup -> Tenancy.of(backup).equals(tenancy))
-                        .toList();
+        List<Backup> resources = BackupObserver.resourcesOf(tenancy, client);
         for (BackupState backup : UnclaimedBackups.among(backups, resources)) {
             Optional<ScheduleMembership> membership = ScheduledBackups.find(tenancy, backup.id(), client);
             boolean created = BackupNames.ofResource(backup.name(), backup.id()).stream()

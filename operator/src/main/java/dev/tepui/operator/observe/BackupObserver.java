@@ -9,6 +9,7 @@ import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,13 @@ public final class BackupObserver {
     /** The pool that a Backup names, or the default pool of its namespace. */
     public static PoolNames poolOf(Backup backup) {
         return Tenancy.of(backup).pool();
+    }
+
+    /** Lists a namespace's Backup resources for a pool at the API server, bypassing the cache. */
+    public static List<Backup> resourcesOf(Tenancy tenancy, KubernetesClient client) {
+        return client.resources(Backup.class).inNamespace(tenancy.namespace()).list().getItems().stream()
+                .filter(backup -> Tenancy.of(backup).equals(tenancy))
+                .toList();
     }
 
     public ObservedBackup observe(Backup backup, Context<Backup> context) {

@@ -1,7 +1,6 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.TenantEntry;
-import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.PoolSharing;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -74,8 +73,7 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
                     .filter(tenant -> tenant.state() == TenantEntry.State.RECOVERED)
                     .forEach(tenant -> wanting.add(tenant.namespace()));
         }
-        // A Backup needs the account to delete its backup, and a deletion of the namespace can remove the Service
-        // first.
+        // A Backup needs the account to delete its backup, and a namespace's deletion can remove the Service first.
         for (Tenancy tenancy : Tenancy.allOf(pool)) {
             if (tenancy.isTenant() && !wanting.contains(tenancy.namespace()) && hasBackups(tenancy, context)) {
                 wanting.add(tenancy.namespace());
@@ -99,14 +97,9 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
 
     /** Reads the Kubernetes API, which is rarely necessary, instead of caching all Backups a second time. */
     private static boolean hasBackups(Tenancy tenancy, Context<StoragePool> context) {
-        return PersistentVolumes.ifPermitted(() -> context.getClient()
-                        .resources(Backup.class)
-                        .inNamespace(tenancy.namespace())
-                        .list()
-                        .getItems())
-                .orElse(List.of())
-                .stream()
-                .anyMatch(backup -> Tenancy.of(backup).equals(tenancy));
+        return PersistentVolumes.ifPermitted(() -> BackupObserver.resourcesOf(tenancy, context.getClient()))
+                .filter(backups -> !backups.isEmpty())
+                .isPresent();
     }
 
     private static Map<String, List<Service>> services(PoolNames pool, Context<StoragePool> context) {
