@@ -14,7 +14,7 @@ public interface PoolVersion {
     int FIRST = 1;
 
     /** The highest version that this binary supports. */
-    int NEWEST = 15;
+    int NEWEST = 16;
 
     /** Returns the pool version as known to this node, which never decreases. Thread-safe. Non-blocking. */
     int get();
