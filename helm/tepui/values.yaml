@@ -156,6 +156,10 @@ egress: {}
 # Set it higher than the time that your cluster takes to replace or restart a node with its disks.
 lostVolumeAfter: 10m
 
+# How long you can undo the deletion of a Table, a Backup, or the PVCs or namespace of a pool, such as `7d` or `12h`.
+# The data occupies its storage until then. `0` keeps nothing, which suits test clusters.
+undoPeriod: 7d
+
 defaultPool:
   # Creates a StoragePool in the release's namespace during installation, instead of with the first Table. Helm keeps
   # the pool when you uninstall the release.

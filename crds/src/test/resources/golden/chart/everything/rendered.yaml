@@ -318,6 +318,8 @@ spec:
               value: "Required"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: "1h"
+            - name: TEPUI_UNDO_PERIOD
+              value: "0"
             - name: TEPUI_PROVISIONING_URL
               value: "http://table-operator.tepui-system.svc:8080"
             - name: TEPUI_PROVISIONING_TLS_URL

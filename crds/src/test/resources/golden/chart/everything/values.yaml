@@ -31,6 +31,7 @@ defaultPoolObjectStore:
     bucket: backups
     region: eu-central-1
 lostVolumeAfter: 1h
+undoPeriod: 0
 authentication: Required
 defaultPool:
   enabled: true

@@ -359,6 +359,8 @@ spec:
               value: "Observe"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: "10m"
+            - name: TEPUI_UNDO_PERIOD
+              value: "7d"
             - name: TEPUI_PROVISIONING_URL
               value: "http://tepui-operator.tepui-system.svc"
             - name: TEPUI_PROVISIONING_TLS_URL

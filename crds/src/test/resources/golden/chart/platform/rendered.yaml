@@ -369,6 +369,8 @@ spec:
               value: "Observe"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: "10m"
+            - name: TEPUI_UNDO_PERIOD
+              value: "7d"
             - name: TEPUI_PROVISIONING_URL
               value: "http://tables.tepui-system.svc"
             - name: TEPUI_PROVISIONING_TLS_URL

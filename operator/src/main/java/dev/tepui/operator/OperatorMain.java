@@ -124,6 +124,10 @@ public class OperatorMain implements QuarkusApplication {
                     "cannot start reason=TEPUI_LOG_FORMAT must be one of text, json, not '%s'", settings.logFormat());
             return INVALID_CONFIGURATION;
         }
+        if (settings.undoPeriod().isNegative()) {
+            LOG.error("cannot start reason=TEPUI_UNDO_PERIOD must be 0 or a positive duration, such as 7d or 12h");
+            return INVALID_CONFIGURATION;
+        }
         Optional<String> problem = unreachable(client.getConfiguration());
         for (int probe = 1; probe < PROBES && problem.isPresent(); probe++) {
             problem = unreachable(client.getConfiguration());

@@ -37,6 +37,12 @@ public interface OperatorSettings {
     /** The HTTPS URL at which the storage nodes of pools with TLS reach this operator. */
     Optional<String> provisioningTlsUrl();
 
+    /**
+     * How long the deletion of a Table, a Backup, or the PVCs or namespace of a pool can be undone. Zero keeps nothing.
+     */
+    @WithDefault("7d")
+    Duration undoPeriod();
+
     /** The log format: {@code text}, or {@code json} for one JSON object per line. */
     @WithDefault("text")
     String logFormat();
