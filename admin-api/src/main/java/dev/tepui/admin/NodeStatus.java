@@ -105,8 +105,9 @@ public record NodeStatus(
      *
      * @param low whether it is almost full
      * @param fault {@code slow} or {@code stalled}; null if it is healthy, and from earlier releases
+     * @param keptBytes the space of kept tables, which the pool frees before the volume becomes low
      */
-    public record Disk(long totalBytes, long freeBytes, boolean low, String fault) {}
+    public record Disk(long totalBytes, long freeBytes, boolean low, String fault, long keptBytes) {}
 
     /**
      * The index and filter blocks of a node's store. If they exceed the capacity, a read takes several disk reads.

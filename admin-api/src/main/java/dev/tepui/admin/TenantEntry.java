@@ -24,7 +24,7 @@ public record TenantEntry(
      * An account with what the pool holds for it.
      *
      * @param tables includes those that are held back for recovery
-     * @param hasCopies whether it has, or may have, backups or jobs
+     * @param hasCopies whether it has, or may have, backups or jobs, or kept tables
      */
     public record Holding(TenantEntry tenant, int tables, boolean hasCopies) {}
 

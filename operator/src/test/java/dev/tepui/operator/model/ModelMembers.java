@@ -165,8 +165,8 @@ final class ModelMembers {
                 "1",
                 new NodeStatus.PoolVersion(poolVersion, poolVersion, null),
                 dataBytes == 0
-                        ? new NodeStatus.Disk(usedBytes + 1, 1, false, null)
-                        : new NodeStatus.Disk(sizeOf(pod), sizeOf(pod) - bytesOf(pod), false, null),
+                        ? new NodeStatus.Disk(usedBytes + 1, 1, false, null, 0)
+                        : new NodeStatus.Disk(sizeOf(pod), sizeOf(pod) - bytesOf(pod), false, null, 0),
                 null,
                 null,
                 dataBytes == 0 ? null : load(pod),

@@ -116,7 +116,8 @@ public final class StatusSections {
                 disk.totalBytes(),
                 disk.freeBytes(),
                 disk.low(),
-                health.isHealthy() ? null : health.state().label());
+                health.isHealthy() ? null : health.state().label(),
+                0);
     }
 
     private static NodeStatus.Load describe(MemberLoad load) {
