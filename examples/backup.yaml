@@ -12,7 +12,7 @@ spec:
   keySchema:
     - attributeName: invoiceId
       keyType: HASH
-  # Also enables point-in-time recovery (PITR) to any second of the last week.
+  # Also enables point-in-time recovery (PITR) to any second of the last week. The pool needs an object store.
   continuousBackups:
     pointInTimeRecoveryEnabled: true
     recoveryPeriodInDays: 7

@@ -1,5 +1,5 @@
 # A global table that accepts writes in two regions. Apply the same manifest to both clusters, in any order.
-# docs/global-tables.md describes how to join their pools. Until they are joined, it is an ordinary table.
+# docs/global-tables.md describes how to join their pools. The Table is Ready when both regions have it.
 apiVersion: tepui.dev/v1alpha1
 kind: Table
 metadata:

@@ -1060,9 +1060,9 @@ spec:
                   \ all tables of a pool, in `spec.encryption` of the StoragePool."
                 properties:
                   enabled:
-                    description: "Declares that the table should be encrypted at rest.\
-                      \ It does not enable encryption: if the pool has no `spec.encryption`,\
-                      \ the condition `ACK.Advisory` reports that."
+                    description: "Requires encryption at rest, which `spec.encryption`\
+                      \ of the StoragePool enables. In a pool without it, a new table\
+                      \ is not created, and an existing one is `Stalled`."
                     type: "boolean"
                   kmsMasterKeyID:
                     description: "Accepted for compatibility with ACK, but has no\

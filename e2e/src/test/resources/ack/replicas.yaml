@@ -29,7 +29,7 @@ spec:
     streamEnabled: true
     streamViewType: NEW_AND_OLD_IMAGES
   tableReplicas:
-    - regionName: us-west-1
+    - regionName: eu-west-1
       globalSecondaryIndexes:
         - indexName: GSI1
           provisionedThroughputOverride:

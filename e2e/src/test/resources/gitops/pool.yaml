@@ -26,6 +26,9 @@ spec:
     durationMinutes: 60
   tolerations: []
   podAnnotations: {example.org/scrape: "true"}
+  authentication: Required
+  encryption: {secretRef: {name: keys}}
+  objectStore: {volumeClaim: {claimName: objects}}
   peers:
   - {region: us-east-1, caSecretRef: {name: us}}
   - caSecretRef: {name: eu}

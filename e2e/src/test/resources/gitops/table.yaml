@@ -66,6 +66,6 @@ spec:
   resourcePolicy: '{"Version": "2012-10-17",  "Statement": []}'
   sseSpecification: {enabled: true, sseType: KMS, kmsMasterKeyID: alias/shop}
   tableReplicas:
-  - regionName: us-west-2
+  - regionName: eu-west-1
     tableClassOverride: STANDARD
     globalSecondaryIndexes: []

@@ -82,13 +82,26 @@ reasons:
     StoragePool: Stalled=True
     action: Delete the tables in the message.
     see: pools.md#pool-deletion
+  ProtectionUnavailable:
+    Table: >-
+      Ready=False, Stalled=True, IndexesActive=Unknown, MigrationSynced=False, ACK.ResourceSynced=False,
+      ACK.Terminal=True
+    GlobalTable: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
+    action: Change the StoragePool as the message describes, or remove the setting from the Table.
+    see: tables.md#missing-protection
+  ProtectionPending:
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=False|Unknown
+    GlobalTable: Ready=False, Reconciling=True, ACK.ResourceSynced=False
+    action: Wait. If the message names another region, apply the Table there too.
+    see: tables.md#missing-protection
   FieldWithoutEffect:
     Table: ACK.Advisory=True
     action: Remove the field, or meet the requirement in the message.
     see: tables.md#fields-without-effect
   ResourcePolicy:
-    Table: ACK.ResourceSynced=False, ACK.Advisory=True
-    action: Correct the policy. After a rejection, the table keeps its previous policies.
+    Table: ACK.Advisory=True
+    action: Check the policy, and correct it if the effect is unintended.
     see: policies.md#policy-validation
   IndexesUnlisted:
     Table: ACK.Advisory=True
@@ -490,8 +503,7 @@ reasons:
     action: Check `status.replicas` and the log of the catalogue's leader.
     see: monitoring.md#tepuiregionunequal
   WaitingForReplicas:
-    Table: >-
-      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=False|Unknown
+    Table: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Wait. To continue without the items of a region, remove it from `spec.tableReplicas`.
     see: global-tables.md#new-replicas
   Restoring:

@@ -86,6 +86,10 @@ public record TableState(
         public boolean isActive() {
             return ACTIVE.equals(status);
         }
+
+        public boolean hasFailed() {
+            return "CREATION_FAILED".equals(status);
+        }
     }
 
     /**

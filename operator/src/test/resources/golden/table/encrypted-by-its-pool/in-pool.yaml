@@ -21,3 +21,9 @@ status:
     message: All members serve.
     lastTransitionTime: "2026-11-23T11:00:00Z"
     observedGeneration: 2
+  - type: EncryptedAtRest
+    status: "True"
+    reason: FilesEncrypted
+    message: As the members report.
+    lastTransitionTime: "2026-11-23T11:00:00Z"
+    observedGeneration: 2

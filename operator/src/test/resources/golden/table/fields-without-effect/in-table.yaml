@@ -20,8 +20,7 @@ spec:
     keySchema:
     - {attributeName: status, keyType: HASH}
     projection: {projectionType: ALL}
-  streamSpecification: {streamEnabled: true, streamViewType: NEW_IMAGE, resourcePolicy: '{}'}
+  streamSpecification: {streamEnabled: true, streamViewType: NEW_IMAGE}
   timeToLive: {attributeName: expires, enabled: true}
-  continuousBackups: {pointInTimeRecoveryEnabled: true}
   sseSpecification: {enabled: false}
   contributorInsights: ENABLED

@@ -6,11 +6,13 @@ metadata:
   uid: pool-uid
   generation: 2
 spec:
+  authentication: Required
   zones:
   - name: a
   - name: b
   - name: c
 status:
+  access: {authentication: Required}
   formed: true
   poolID: pool-uid
   conditions:

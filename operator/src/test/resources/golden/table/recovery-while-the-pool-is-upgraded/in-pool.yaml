@@ -10,6 +10,8 @@ spec:
   - name: a
   - name: b
   - name: c
+  objectStore:
+    volumeClaim: {claimName: backups}
 status:
   formed: true
   poolID: pool-uid

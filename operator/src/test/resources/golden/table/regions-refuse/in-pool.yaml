@@ -13,7 +13,10 @@ spec:
     caSecretRef: {name: us-east-1-ca}
   - region: eu-west-1
     caSecretRef: {name: eu-west-1-ca}
+  - region: ap-south-1
+    caSecretRef: {name: ap-south-1-ca}
 status:
+  regions: [{region: eu-west-1, reachable: true}]
   formed: true
   poolID: pool-uid
   version: {current: 6}

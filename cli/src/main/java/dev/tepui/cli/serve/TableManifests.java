@@ -241,6 +241,12 @@ final class TableManifests {
         if (effective.definition().remove("Replicas") != null) {
             notices.accept(source + ": tableReplicas: ignored, because the server has only one region.");
         }
+        if (kmsKey(spec.getSseSpecification()) != null) {
+            notices.accept(source + ": sseSpecification: the server encrypts nothing.");
+        }
+        if (effective.hasPolicy()) {
+            notices.accept(source + ": resourcePolicy: the server enforces no policy.");
+        }
         if (spec.getRestoreFrom() != null || spec.getRestoreInPlace() != null) {
             notices.accept(source + ": restoreFrom and restoreInPlace are ignored; no items are restored.");
         }

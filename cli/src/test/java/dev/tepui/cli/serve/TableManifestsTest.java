@@ -146,7 +146,10 @@ class TableManifestsTest {
                 .contains("\"TableName\":\"Orders\"", "\"ReadCapacityUnits\":5", "\"StreamEnabled\":true", "expires")
                 .doesNotContain("stage");
         assertThat(tables.getLast().json()).contains("\"TableName\":\"Sessions\"", "\"N\"", "PAY_PER_REQUEST", "shop");
-        assertThat(notices).hasSize(2).anyMatch(notice -> notice.contains("named Orders"));
+        assertThat(notices)
+                .hasSize(3)
+                .anyMatch(notice -> notice.contains("named Orders"))
+                .anyMatch(notice -> notice.contains("encrypts nothing"));
     }
 
     @ParameterizedTest
@@ -334,6 +337,17 @@ class TableManifestsTest {
 
         assertThat(tables.getFirst().json()).doesNotContain("audit", "eu-west-1");
         assertThat(notices).hasSize(2).allMatch(notice -> notice.contains("ignored"));
+    }
+
+    @Test
+    void shouldCreateATableWithoutTheProtectionThatItAsksForAndPrintANotice() throws IOException {
+        assertThat(read(TABLE + "  sseSpecification: {enabled: true}\n  resourcePolicy: '{}'\n"))
+                .hasSize(1);
+
+        assertThat(notices)
+                .satisfiesExactly(
+                        notice -> assertThat(notice).contains("encrypts nothing"),
+                        notice -> assertThat(notice).contains("enforces no policy"));
     }
 
     @Test

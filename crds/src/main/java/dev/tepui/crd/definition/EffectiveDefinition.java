@@ -69,6 +69,11 @@ public record EffectiveDefinition(
         return new EffectiveDefinition(definition, SinkDefinitions.of(spec), autoscaling, advice);
     }
 
+    /** Whether the table or its stream has a resource policy. */
+    public boolean hasPolicy() {
+        return definition.has(RESOURCE_POLICY) || definition.has(STREAM_POLICY);
+    }
+
     /**
      * CreateTable rejects an attribute definition that no key uses, and AWS silently drops it after an update. The
      * operator drops it with a warning.

@@ -8,9 +8,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SseSpecification(
-        @JsonPropertyDescription("Declares that the table should be encrypted at rest. It does not enable"
-                + " encryption: if the pool has no `spec.encryption`, the condition `ACK.Advisory` reports"
-                + " that.")
+        @JsonPropertyDescription("Requires encryption at rest, which `spec.encryption` of the StoragePool enables."
+                + " In a pool without it, a new table is not created, and an existing one is `Stalled`.")
         Boolean enabled,
 
         @JsonPropertyDescription(

@@ -122,9 +122,14 @@ final class BackgroundCluster implements AutoCloseable {
 
     /** Applies the resources of a file, and waits until they are ready. */
     void apply(Path example) {
+        submit(example).forEach(this::awaitReady);
+    }
+
+    /** Applies the resources of an example without waiting, and returns them. */
+    List<HasMetadata> submit(Path example) {
         System.out.println("Applying examples/" + example.getFileName());
         try (var stream = Files.newInputStream(example)) {
-            apply(client.load(stream).items());
+            return submit(client.load(stream).items());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + example, e);
         }
@@ -132,18 +137,19 @@ final class BackgroundCluster implements AutoCloseable {
 
     /** Applies the resources of a manifest, and waits until they are ready. */
     void apply(String manifest) {
-        apply(client.load(new ByteArrayInputStream(manifest.getBytes(StandardCharsets.UTF_8)))
-                .items());
+        submit(client.load(new ByteArrayInputStream(manifest.getBytes(StandardCharsets.UTF_8)))
+                        .items())
+                .forEach(this::awaitReady);
     }
 
-    private void apply(List<HasMetadata> resources) {
+    private List<HasMetadata> submit(List<HasMetadata> resources) {
         for (HasMetadata resource : resources) {
             if (resource.getMetadata().getNamespace() == null) {
                 resource.getMetadata().setNamespace(NAMESPACE);
             }
             client.resource(resource).forceConflicts().serverSideApply();
         }
-        resources.forEach(this::awaitReady);
+        return resources;
     }
 
     /**
@@ -193,7 +199,7 @@ final class BackgroundCluster implements AutoCloseable {
         return key;
     }
 
-    private void awaitReady(HasMetadata resource) {
+    void awaitReady(HasMetadata resource) {
         String name = resource.getKind() + " " + resource.getMetadata().getName();
         AtomicReference<String> last = new AtomicReference<>("no condition yet");
         System.out.println("Waiting until " + name + " is ready");

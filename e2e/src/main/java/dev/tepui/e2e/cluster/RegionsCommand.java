@@ -1,6 +1,7 @@
 package dev.tepui.e2e.cluster;
 
 import dev.tepui.testing.ProjectFiles;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -46,9 +47,13 @@ final class RegionsCommand implements Main.Command {
                 cluster.apply(project.example(UpCommand.EXAMPLE));
             }
             new RegionalPools(clusters).join();
-            for (BackgroundCluster cluster : clusters) {
-                cluster.apply(project.example(EXAMPLE));
-                cluster.awaitPool();
+            // A global table is Ready only when all its regions have it.
+            List<List<HasMetadata>> tables = clusters.stream()
+                    .map(cluster -> cluster.submit(project.example(EXAMPLE)))
+                    .toList();
+            for (int i = 0; i < clusters.size(); i++) {
+                tables.get(i).forEach(clusters.get(i)::awaitReady);
+                clusters.get(i).awaitPool();
             }
             clusters.forEach(BackgroundCluster::keep);
         } catch (IllegalStateException | UncheckedIOException | KubernetesClientException e) {

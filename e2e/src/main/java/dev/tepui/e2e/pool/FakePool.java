@@ -39,6 +39,7 @@ public final class FakePool implements AutoCloseable {
     private final FakeBackups backups = new FakeBackups();
     private volatile CountDownLatch hanging = new CountDownLatch(0);
     private volatile int version = 8;
+    private volatile boolean isProtected;
 
     /**
      * Starts the members of pool {@code default}. Throws BindException if their addresses are in use.
@@ -108,6 +109,11 @@ public final class FakePool implements AutoCloseable {
     /** Raises the pool version that the members report, as after an upgrade. */
     public void upgradeTo(int poolVersion) {
         version = poolVersion;
+    }
+
+    /** Makes the members report an object store, encrypted files and required authentication. */
+    public void reportProtection() {
+        isProtected = true;
     }
 
     /** Moves the migration of a table to a phase in which it is verified and has caught up. */
@@ -259,6 +265,11 @@ public final class FakePool implements AutoCloseable {
                 .put("ready", isFormed)
                 .put("version", "0.1.0");
         status.putObject("poolVersion").put("current", version).putArray("keptBackBy");
+        if (isProtected) {
+            status.putObject("objectStore").put("configured", true);
+            status.putObject("encryption").put("key", "key-1").put("percent", 100);
+            status.putObject("access").put("authentication", "Required");
+        }
         ArrayNode groups = status.putArray("groups");
         if (isFormed && zone.equals("a")) {
             for (int group = -1; group < 12; group++) {
@@ -305,6 +316,9 @@ public final class FakePool implements AutoCloseable {
                         beforeOrNull == null ? 0 : beforeOrNull.get("itemCount").asInt())
                 .put("sizeBytes", 0);
         state.set("definition", put.get("definition"));
+        put.at("/definition/Replicas")
+                .forEach(replica -> state.withArray("Replicas")
+                        .add(replica.<ObjectNode>deepCopy().put("ReplicaStatus", "ACTIVE")));
         if (beforeOrNull == null && put.has("restoreFrom")) {
             state.set("restoredFrom", put.get("restoreFrom"));
             state.put(

@@ -87,6 +87,7 @@ class GitOpsProcessTest {
                 Map.of("TEPUI_POOL_REFRESH", REFRESH, "TEPUI_TABLE_REFRESH", REFRESH, "TEPUI_TABLE_RENAMING", "10s"));
         api = operator.api();
         pool = operator.pool();
+        pool.reportProtection();
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);
         operator.awaitReady(POOL);
     }

@@ -150,6 +150,15 @@ class RegionsProcessTest {
         operator.awaitReason(GLOBAL_TABLE, "Ready", "TableNotFound");
         assertThat(Kstatus.of(api.get(GLOBAL_TABLE))).isEqualTo(Kstatus.IN_PROGRESS);
 
+        api.apply(
+                TABLES + "orders",
+                OperatorUnderTest.ORDERS + "  continuousBackups: {pointInTimeRecoveryEnabled: true}\n");
+
+        operator.awaitReason(GLOBAL_TABLE, "Stalled", "ProtectionUnavailable");
+        assertThat(Kstatus.of(api.get(TABLES + "orders"))).isEqualTo(Kstatus.FAILED);
+        assertThat(ArgoHealth.of(api.get(TABLES + "orders")).message()).contains("spec.objectStore");
+        assertThat(operator.pool().tableNames()).isEmpty();
+
         api.apply(TABLES + "orders", OperatorUnderTest.ORDERS);
 
         operator.awaitReady(GLOBAL_TABLE);

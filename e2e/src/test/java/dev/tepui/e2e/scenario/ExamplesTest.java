@@ -18,11 +18,17 @@ import java.util.stream.Stream;
 @SystemTest
 class ExamplesTest {
     /**
-     * Examples of software that uses Tepui resources, or that need AWS or several namespaces. They have their own
-     * tests.
+     * Examples of software that uses Tepui resources, or that need AWS, several namespaces or several regions. They
+     * have their own tests.
      */
-    private static final Set<String> OTHERS =
-            Set.of("application.yaml", "apps", "testing", "prices.yaml", "migration.yaml", "shared-pool.yaml");
+    private static final Set<String> OTHERS = Set.of(
+            "application.yaml",
+            "apps",
+            "testing",
+            "prices.yaml",
+            "migration.yaml",
+            "shared-pool.yaml",
+            "global-table.yaml");
 
     @ClusterTest
     void shouldServeEveryExample(TestCluster cluster) throws IOException {

@@ -106,8 +106,11 @@ class TenantLimitsTest {
     @SystemTest
     @ClusterTest
     void shouldBlameOnlyTheTenantForItsSecretsAndReplicas(TestCluster started) {
-        join(started, "", TABLE + "  tableReplicas: [{regionName: eu-west-1}]\n");
+        join(started, "", TABLE);
+        String replicas = "  tableReplicas: [{regionName: eu-west-1}]\n";
 
+        tenant.apply(TABLE + replicas);
+        tenant.apply(Manifests.table("carts") + POOL_REF + replicas + "  sseSpecification: {enabled: true}\n");
         tenant.apply("""
                 apiVersion: v1
                 kind: Secret
@@ -118,10 +121,14 @@ class TenantLimitsTest {
         assertThat(pool().getStatus().getConditions())
                 .extracting(Condition::getType)
                 .doesNotContain("CredentialsInvalid");
-        assertThat(tenant.table(ORDERS).getStatus().getConditions())
-                .extracting(Condition::getMessage)
-                .anyMatch(message -> message.contains("cannot have global tables"))
-                .noneMatch(message -> message.contains("spec.peers"));
+        assertThat(tenant.awaitReady(ORDERS, "ProtectionUnavailable"))
+                .contains("serves requests", "cannot have global tables")
+                .doesNotContain("spec.peers");
+        assertThat(tenant.awaitReady("carts", "ProtectionUnavailable"))
+                .contains("not created", "Ask the pool's owner to set spec.encryption");
+        try (DynamoDbClient client = tenant.client()) {
+            assertThat(client.listTables().tableNames()).containsExactly(ORDERS);
+        }
     }
 
     @SystemTest

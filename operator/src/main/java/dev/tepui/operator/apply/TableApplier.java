@@ -65,6 +65,7 @@ public final class TableApplier {
             case TablePlan.Wait wait -> Optional.empty();
             case TablePlan.Keep keep -> Optional.empty();
             case TablePlan.NameInUse taken -> Optional.empty();
+            case TablePlan.Unprotected unprotected -> Optional.empty();
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.tepui.operator.apply;
 
 import dev.tepui.admin.TableState;
-import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.apply.TableResources.Result;
 import dev.tepui.operator.naming.Tenancy;
@@ -54,14 +53,12 @@ final class TableQuotaGate {
     }
 
     private long quotaOf(Tenancy tenancy) {
-        StoragePool pool = client.resources(StoragePool.class)
-                .inNamespace(tenancy.pool().namespace())
-                .withName(tenancy.pool().name())
-                .get();
-        return pool == null || pool.getSpec().getSharing() == null
-                ? 0
-                : new TenantSettings(pool.getSpec().getSharing(), tenancy.namespace())
+        return pools.pool(tenancy)
+                .map(pool -> pool.getSpec().getSharing())
+                .map(sharing -> new TenantSettings(sharing, tenancy.namespace())
                         .limits()
-                        .tables();
+                        .tables())
+                .map(Number::longValue)
+                .orElse(0L);
     }
 }

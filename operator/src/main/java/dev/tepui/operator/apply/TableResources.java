@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.desired.IndexList;
@@ -18,6 +19,7 @@ import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.PoolTables;
 import dev.tepui.operator.plan.pool.FieldOwners;
+import dev.tepui.operator.plan.table.RequestedProtection;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -101,7 +103,17 @@ public final class TableResources {
 
     /** Creates the resource. A retry of the request that created it succeeds too. */
     public Result create(ProvisioningRequest origin, TableSpec spec) {
-        return catchRejection(() -> quota.admit(origin.tenancy(), spec.getTableName(), () -> tryCreate(origin, spec)));
+        return catchRejection(() -> checkProtection(origin.tenancy(), spec)
+                .orElseGet(() -> quota.admit(origin.tenancy(), spec.getTableName(), () -> tryCreate(origin, spec))));
+    }
+
+    /** Rejects a request whose table would not be created, and whose client would wait for it forever. */
+    private Optional<Result> checkProtection(Tenancy tenancy, TableSpec spec) {
+        EffectiveDefinition effective = EffectiveDefinition.of(spec);
+        return pools.pool(tenancy)
+                .map(pool -> new RequestedProtection(spec, effective, pool, tenancy).unavailableInPool())
+                .filter(causes -> !causes.isEmpty())
+                .map(causes -> new Result.Rejected(HttpURLConnection.HTTP_CONFLICT, String.join(" ", causes)));
     }
 
     /**

@@ -29,13 +29,17 @@ public record PoolTables(KubernetesClient client, NodeClient nodes, AdminTokens 
         return ask(tenancy, nodes::tables);
     }
 
-    private <T> NodeResponse<T> ask(Tenancy tenancy, Function<PoolAccess, NodeResponse<T>> call) {
+    /** The StoragePool, if it exists. */
+    public Optional<StoragePool> pool(Tenancy tenancy) {
         PoolNames names = tenancy.pool();
-        StoragePool pool = client.resources(StoragePool.class)
+        return Optional.ofNullable(client.resources(StoragePool.class)
                 .inNamespace(names.namespace())
                 .withName(names.name())
-                .get();
-        return Optional.ofNullable(pool)
+                .get());
+    }
+
+    private <T> NodeResponse<T> ask(Tenancy tenancy, Function<PoolAccess, NodeResponse<T>> call) {
+        return pool(tenancy)
                 .flatMap(found -> tokens.access(found, tenancy))
                 .map(call)
                 .orElseGet(() -> new NodeResponse.Unreachable<>("the StoragePool or its admin token does not exist"));

@@ -58,19 +58,11 @@ final class EncryptionFact {
                 ConditionType.ENCRYPTED_AT_REST, ConditionReason.FILES_ENCRYPTED, encrypted(observed, reported)));
     }
 
-    /** The advice for a Table that requests encryption in an unencrypted pool, or specifies its own KMS key. */
+    /** The advice for a Table that specifies its own KMS key. */
     static Optional<Advice> advice(ObservedTable observed) {
         SseSpecification wanted = observed.table().getSpec().getSseSpecification();
-        if (wanted == null
-                || !Boolean.TRUE.equals(wanted.enabled())
-                || observed.pool().isEmpty()) {
+        if (wanted == null || !Boolean.TRUE.equals(wanted.enabled())) {
             return Optional.empty();
-        }
-        if (observed.pool().get().getSpec().getEncryption() == null) {
-            return Optional.of(new Advice(
-                    ConditionReason.FIELD_WITHOUT_EFFECT,
-                    "sseSpecification: the pool does not encrypt its files; set spec.encryption of the StoragePool "
-                            + observed.poolNames().name() + "."));
         }
         return wanted.kmsMasterKeyID() == null && wanted.kmsMasterKeyRef() == null
                 ? Optional.empty()

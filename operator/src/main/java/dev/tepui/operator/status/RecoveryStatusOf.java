@@ -74,8 +74,7 @@ final class RecoveryStatusOf {
                     .map(wanted -> Fact.isFalse(
                             ConditionType.RECOVERY_AVAILABLE,
                             ConditionReason.RECOVERY_STARTING,
-                            "Point-in-time recovery has not started. It requires spec.objectStore of the"
-                                    + " StoragePool, and all members must run a release that supports backups."));
+                            "Point-in-time recovery has not started; see the condition Ready."));
         }
         if (known.failure() != null) {
             return Optional.of(

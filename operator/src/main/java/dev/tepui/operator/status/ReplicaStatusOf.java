@@ -2,16 +2,9 @@ package dev.tepui.operator.status;
 
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.Replica;
-import dev.tepui.crd.definition.EffectiveDefinition.Advice;
-import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.ReplicaDescription;
-import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.TableReplica;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.Tenancy;
-import dev.tepui.operator.observe.ObservedTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +12,6 @@ import java.util.stream.Collectors;
 
 /** Computes the replication status of a global table's replicas in other regions. */
 final class ReplicaStatusOf {
-    private static final String FAILED = "CREATION_FAILED";
-
     /** Anti-entropy runs every few hours, and the next run finds the items that the previous one repaired. */
     private static final long EQUAL_WITHIN_SECONDS = 172_800;
 
@@ -118,7 +109,7 @@ final class ReplicaStatusOf {
 
     /** A delivery failure is reported only once it causes lag. Any other reason concerns the table itself. */
     private static boolean isRejected(Replica replica) {
-        return FAILED.equals(replica.status())
+        return replica.hasFailed()
                 || replica.isActive() && replica.reason() != null && replica.oldestChangeAt() == null;
     }
 
@@ -128,32 +119,5 @@ final class ReplicaStatusOf {
                         + (replica.isActive() ? "" : " is " + replica.status())
                         + (replica.reason() == null ? "." : ": " + replica.reason() + "."))
                 .collect(Collectors.joining(" "));
-    }
-
-    /** The advice for a Table that requests replicas in a pool that cannot provide them. */
-    static Optional<Advice> advice(ObservedTable observed) {
-        List<TableReplica> wanted = observed.table().getSpec().getTableReplicas();
-        Optional<StoragePool> pool = observed.pool().filter(Member::areBootstrapped);
-        if (wanted == null || pool.isEmpty()) {
-            return Optional.empty();
-        }
-        String own = pool.get().getSpec().getRegion();
-        if (wanted.stream().allMatch(replica -> own.equals(replica.regionName()))) {
-            return Optional.empty();
-        }
-        if (Tenancy.of(observed.table()).isTenant()) {
-            return Optional.of(new Advice(
-                    ConditionReason.FIELD_WITHOUT_EFFECT,
-                    "tableReplicas: the tenants of a shared pool cannot have global tables, so this table has no"
-                            + " replicas. Use a pool of your own."));
-        }
-        String why = !Member.supportRegions(pool.get())
-                ? "takes effect when all members of the pool run a release that supports it."
-                : PoolPeer.areWanted(pool.get())
-                        ? null
-                        : "the pool has no peer regions; add them to spec.peers of the StoragePool "
-                                + observed.poolNames().name() + ".";
-        return Optional.ofNullable(why)
-                .map(text -> new Advice(ConditionReason.FIELD_WITHOUT_EFFECT, "tableReplicas: " + text));
     }
 }

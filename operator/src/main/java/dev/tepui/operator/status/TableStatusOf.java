@@ -17,6 +17,7 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.plan.table.RequestedProtection;
 import dev.tepui.operator.plan.table.TablePlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -43,7 +44,7 @@ public final class TableStatusOf {
             ObservedTable observed,
             TablePlan plan,
             Optional<NodeResponse<TableState>> declared,
-            List<Advice> advice,
+            EffectiveDefinition effective,
             Instant now) {
         Table table = observed.table();
         Optional<TableState> state = state(plan, declared);
@@ -78,6 +79,9 @@ public final class TableStatusOf {
             }
         }
         MigrationStatusOf.addFacts(facts, table, state);
+        state.ifPresent(known -> RequestedProtection.of(observed, effective)
+                .missingFor(table, known)
+                .ifPresent(missing -> ProtectionStatusOf.addFacts(facts, missing, known)));
         unusableSecrets(observed).ifPresent(facts::add);
         observed.pool()
                 .flatMap(pool -> IntegrityFacts.ofTable(pool, tenancy.storedName(pool, observed.tableName())))
@@ -86,7 +90,7 @@ public final class TableStatusOf {
                 .filter(tenancy::isAdmittedBy)
                 .flatMap(HighAvailabilityFact::ofTable)
                 .ifPresent(facts::add);
-        List<Advice> all = applicable(advice, table, state);
+        List<Advice> all = applicable(effective.advice(), table, state);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
         state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
         state.flatMap(known -> notYetScaled(table, known)).ifPresent(all::add);
@@ -95,11 +99,7 @@ public final class TableStatusOf {
         SinkStatusOf.awaitingSecret(observed).ifPresent(all::add);
         notYetTracked(observed).ifPresent(all::add);
         EncryptionFact.advice(observed).ifPresent(all::add);
-        ReplicaStatusOf.advice(observed).ifPresent(all::add);
-        state.ifPresent(known -> {
-            all.addAll(PolicyStatusOf.advice(observed, known));
-            facts.replaceAll(fact -> PolicyStatusOf.withPolicyRejection(fact, known));
-        });
+        state.map(PolicyStatusOf::advice).ifPresent(all::addAll);
         advisory(all).ifPresent(facts::add);
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(table));
         Long generation = table.getMetadata().getGeneration();
@@ -258,6 +258,8 @@ public final class TableStatusOf {
             case TablePlan.Bind bind -> waiting(observed, ConditionReason.CREATING, BEING_CREATED);
             case TablePlan.Wait wait -> waiting(observed, wait.reason(), wait.message());
             case TablePlan.NameInUse taken -> rejected(observed, ConditionReason.NAME_IN_USE, taken.message());
+            case TablePlan.Unprotected unprotected ->
+                rejected(observed, ConditionReason.PROTECTION_UNAVAILABLE, unprotected.message());
             case TablePlan.Keep keep -> serving(observed, keep.state());
             case TablePlan.Declare declare ->
                 RecoveryStatusOf.notRestored(declare.table(), declared.orElseThrow())

@@ -191,7 +191,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_CHANGING);
         }
         Optional<NodeResponse<TableState>> declared = applier.perform(plan, context.getClient());
-        TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), clock.instant());
+        TableStatus status = TableStatusOf.compute(observed, plan, declared, effective, clock.instant());
         RestoreStatusOf.add(status, observed, applier.perform(RestorePlan.of(observed)), clock.instant());
         PlaceholderPlan placeholder = applier.perform(
                 PlaceholderPlan.of(observed, observer.placeholder(observed), PlaceholderStatusOf.wasWritten(table)),

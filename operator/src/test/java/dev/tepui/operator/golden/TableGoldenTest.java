@@ -101,7 +101,7 @@ class TableGoldenTest {
                         : Optional.empty();
         TablePlan plan = TablePlan.of(observed, effective, new TablePlan.DefaultPools(template, NOW, Optional.empty()));
         Optional<NodeResponse<TableState>> declared = declare(plan, files.optionalInput("answer", ObjectNode.class));
-        TableStatus status = TableStatusOf.compute(observed, plan, declared, effective.advice(), NOW);
+        TableStatus status = TableStatusOf.compute(observed, plan, declared, effective, NOW);
         outputs.put("plan", plan(plan));
         if (plan instanceof TablePlan.Declare declare
                 && !declare.table().definition().equals(effective.definition())) {

@@ -38,9 +38,19 @@ public enum ConditionReason {
     DELETION_PENDING("DeletionPending"),
     /** The pool cannot be deleted, because it still holds tables or cannot list them. */
     TABLES_REMAIN("TablesRemain"),
+    /**
+     * The Table asks for point-in-time recovery, replicas, encryption or a policy that its pool cannot provide. A new
+     * table is not created, and an existing one keeps serving.
+     */
+    PROTECTION_UNAVAILABLE("ProtectionUnavailable"),
+    /**
+     * The Table asks for point-in-time recovery, replicas, encryption or a policy that its pool or another region does
+     * not provide yet. An existing table keeps serving.
+     */
+    PROTECTION_PENDING("ProtectionPending"),
     /** An accepted field has no effect, or none yet; the message names it. */
     FIELD_WITHOUT_EFFECT("FieldWithoutEffect"),
-    /** A resource policy is rejected, or might not have the intended effect; the message gives the reason. */
+    /** A resource policy might not have the intended effect; the message gives the reason. */
     RESOURCE_POLICY("ResourcePolicy"),
     /** The table has global secondary indexes or vector indexes, but its spec omits the field for them. */
     INDEXES_UNLISTED("IndexesUnlisted"),

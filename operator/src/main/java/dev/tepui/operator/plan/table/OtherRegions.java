@@ -58,19 +58,14 @@ final class OtherRegions {
                 && !state.migration().hasEnded();
     }
 
-    /**
-     * Whether a new table must wait until its pool supports replicas. Created without them, it would serve requests
-     * before it has the items of the other regions. A new pool reports its version only after it has bootstrapped.
-     */
-    static boolean awaitsPoolVersion(ObservedTable observed, ObjectNode wanted) {
-        return observed.pool()
-                .filter(pool -> !Tenancy.of(observed.table()).isTenant())
-                .filter(pool -> PoolPeer.areWanted(pool) && !Member.supportRegions(pool))
-                .filter(pool -> wanted.path(MEMBER)
-                        .valueStream()
-                        .map(replica -> replica.path("RegionName").asText())
-                        .anyMatch(region -> !region.equals(pool.getSpec().getRegion())))
-                .isPresent();
+    /** The regions of a definition other than that of the pool. */
+    static List<String> of(ObjectNode definition, StoragePool pool) {
+        return definition
+                .path(MEMBER)
+                .valueStream()
+                .map(replica -> replica.path("RegionName").asText())
+                .filter(region -> !region.equals(pool.getSpec().getRegion()))
+                .toList();
     }
 
     /** A global table always has a stream, so a disabled stream in its resource is ignored to avoid permanent drift. */
@@ -123,7 +118,11 @@ final class OtherRegions {
     }
 
     private static boolean isReachable(ObservedTable observed, String region) {
-        return observed.pool().map(pool -> pool.getStatus()).map(StoragePoolStatus::getRegions).stream()
+        return observed.pool().filter(pool -> isReachable(pool, region)).isPresent();
+    }
+
+    static boolean isReachable(StoragePool pool, String region) {
+        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getRegions).stream()
                 .flatMap(List::stream)
                 .anyMatch(known -> region.equals(known.region()) && Boolean.TRUE.equals(known.reachable()));
     }

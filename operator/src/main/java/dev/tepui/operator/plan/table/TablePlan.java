@@ -55,6 +55,9 @@ public sealed interface TablePlan {
     /** The name belongs to another resource. */
     record NameInUse(String message) implements TablePlan {}
 
+    /** The table is not created, because the pool cannot provide the protection that the Table asks for. */
+    record Unprotected(String message) implements TablePlan {}
+
     /**
      * The settings for creating a default pool.
      *
@@ -155,11 +158,14 @@ public sealed interface TablePlan {
                     "The table is restored when all members of the pool "
                             + observed.poolNames().name() + " run a release that supports backups.");
         }
-        if (OtherRegions.awaitsPoolVersion(observed, effective.definition())) {
-            return new Wait(
-                    ConditionReason.WAITING_FOR_REPLICAS,
-                    "The table is created when all members of the pool "
-                            + observed.poolNames().name() + " report a version that supports global tables.");
+        Optional<RequestedProtection.Missing> missing =
+                RequestedProtection.of(observed, effective).missingForNewTable();
+        if (missing.isPresent()) {
+            String message = "The table is not created without the protection that it asks for. "
+                    + missing.get().message();
+            return missing.get().needsAction()
+                    ? new Unprotected(message)
+                    : new Wait(ConditionReason.PROTECTION_PENDING, message);
         }
         if (SupportedSinks.awaitIntegrations(observed)) {
             // Without its sinks, the table would accept changes that they never receive.
@@ -202,12 +208,10 @@ public sealed interface TablePlan {
 
     /**
      * Omits the settings that the pool would reject: features that members of an older release do not support, and
-     * point-in-time recovery without an object store. The table still serves without them.
+     * point-in-time recovery without an object store. An existing table still serves without them.
      */
     static ObjectNode definition(ObservedTable observed, ObjectNode wanted) {
-        boolean on = wanted.path(CONTINUOUS_BACKUPS)
-                .path("PointInTimeRecoveryEnabled")
-                .asBoolean();
+        boolean on = RequestedProtection.hasPitr(wanted);
         ObjectNode pending = PendingInsights.definition(observed, wanted);
         ObjectNode known = OtherRegions.supportedDefinition(
                 observed, Policies.supportedDefinition(observed, VectorIndexes.supportedDefinition(observed, pending)));

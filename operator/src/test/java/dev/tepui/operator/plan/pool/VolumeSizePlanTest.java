@@ -51,8 +51,7 @@ class VolumeSizePlanTest {
 
     /** Adds a member's report of its volume usage. Null omits the usage, as an older release does. */
     private void reports(String member, Integer usedPercent) {
-        NodeStatus.Disk disk =
-                usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0);
+        NodeStatus.Disk disk = usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0);
         responses.put(
                 member,
                 new NodeResponse.Ok<>(new NodeStatus(

@@ -25,7 +25,7 @@ final class PolicyStatus {
                 : new TableState.Policies(rejectionOrNull, warnings);
     }
 
-    /** A new table gets the policy of its resource even if it is invalid. */
+    /** Earlier releases created a table even if its policy was invalid. */
     private static List<String> warnings(String policy, String table, int poolVersion) {
         try {
             return Policy.ofResource(policy).requireSupport(poolVersion).warnings(table);

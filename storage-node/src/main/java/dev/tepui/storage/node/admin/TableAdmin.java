@@ -107,12 +107,12 @@ public final class TableAdmin {
         }
         declarations.check(definition, body, tables.current().tenants());
         definition = definition.withName(name);
-        // With invalid policies, an existing table keeps its current ones and applies the other changes. A new table
-        // denies everything.
-        String rejection = tables.current().get(name) == null
-                ? null
-                : PolicyJson.problem(
-                        definition.options().policies(), tables.current().poolVersion(), true);
+        // With invalid policies, an existing table keeps its current ones and applies the other changes.
+        String rejection = PolicyJson.problem(
+                definition.options().policies(), tables.current().poolVersion(), true);
+        if (rejection != null && tables.current().get(name) == null) {
+            return done(AdminResponse.error(400, "Validation", rejection));
+        }
         boolean counts = rejection == null && tables.current().supports(PoolFeature.POLICIES);
         return put(counts ? definition : definition.with((ResourcePolicies) null), body, rejection);
     }

@@ -72,14 +72,13 @@ class TablePoliciesTest {
     }
 
     @Test
-    void shouldDenyEverythingOnANewTableWhosePolicyIsWrong() {
-        JsonObject state = put(WRONG, false);
+    void shouldNotCreateATableWhosePolicyIsWrong() {
+        AdminResponse response = respondTo(declaration(WRONG, false));
 
-        assertThat(state.getJsonObject("definition").getString("ResourcePolicy"))
-                .isEqualTo(WRONG);
-        assertThat(state.getJsonObject("policies").getJsonArray("warnings"))
-                .singleElement()
-                .isEqualTo("The policy denies all requests, because it cannot be evaluated: " + PROBLEM);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(new JsonObject(Buffer.buffer(response.body())).getString("message"))
+                .contains(PROBLEM);
+        assertThat(admin.get("orders").toCompletableFuture().join().status()).isEqualTo(404);
     }
 
     @Test
@@ -92,19 +91,27 @@ class TablePoliciesTest {
 
     /** Declares the table and returns the response. */
     private JsonObject put(String policy, boolean isProtected) {
+        return put(declaration(policy, isProtected));
+    }
+
+    private static Buffer declaration(String policy, boolean isProtected) {
         JsonObject definition =
                 new JsonObject(TABLE).put("ResourcePolicy", policy).put("DeletionProtectionEnabled", isProtected);
-        return put(new JsonObject()
+        return new JsonObject()
                 .put("resource", "a-resource")
                 .put("definition", definition)
-                .toBuffer());
+                .toBuffer();
     }
 
     private JsonObject put(Buffer body) {
-        AdminResponse response = admin.put("orders", AdminJson.putTable(body))
-                .toCompletableFuture()
-                .join();
+        AdminResponse response = respondTo(body);
         assertThat(response.status()).isEqualTo(200);
         return new JsonObject(Buffer.buffer(response.body()));
+    }
+
+    private AdminResponse respondTo(Buffer body) {
+        return admin.put("orders", AdminJson.putTable(body))
+                .toCompletableFuture()
+                .join();
     }
 }

@@ -1,0 +1,18 @@
+apiVersion: tepui.dev/v1alpha1
+kind: Table
+metadata:
+  name: orders
+  namespace: shop
+  uid: table-uid
+  generation: 2
+spec:
+  tableName: orders
+  attributeDefinitions:
+  - {attributeName: customer, attributeType: S}
+  keySchema:
+  - {attributeName: customer, keyType: HASH}
+  billingMode: PAY_PER_REQUEST
+  tableReplicas:
+  - regionName: us-east-1
+  - regionName: eu-west-1
+  - regionName: ap-south-1
