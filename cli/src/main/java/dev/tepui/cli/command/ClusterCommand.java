@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** A command that works on a Kubernetes cluster. */
@@ -14,9 +13,6 @@ abstract class ClusterCommand implements Callable<Integer> {
     static final String TABLE = "TABLE";
     static final String POOL_HELP = "The StoragePool. Defaults to the pool 'default', or else the only one.";
     static final String TABLE_HELP = "The name of the Table, or its name in the DynamoDB API.";
-
-    @ParentCommand
-    private Plugin plugin;
 
     @Spec
     private CommandSpec spec;
@@ -30,6 +26,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws IOException, InterruptedException {
         validate();
+        Plugin plugin = (Plugin) spec.root().userObject();
         try (Cluster cluster = plugin.openCluster()) {
             return run(
                     cluster,

@@ -29,6 +29,8 @@ import picocli.CommandLine.TypeConversionException;
             SlowCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            KeptCommand.class,
+            PurgeCommand.class,
             MigrateCommand.class,
             VerifyCommand.class,
             ReplaceCommand.class,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.manifest.Names;
+import dev.tepui.crd.kept.KeptList;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -171,6 +172,15 @@ public final class Cluster implements AutoCloseable {
 
     public <T extends HasMetadata> List<T> list(Class<T> type) {
         return client.resources(type).list().getItems();
+    }
+
+    /** The selected entries of what pools keep for the namespace, without the pools that have none. */
+    public List<KeptList> kept(Predicate<KeptList.Entry> selection) {
+        return client.configMaps().withLabel(KeptList.LABEL, "true").list().getItems().stream()
+                .flatMap(map -> KeptList.in(map).stream())
+                .map(list -> list.select(selection))
+                .filter(list -> !list.entries().isEmpty())
+                .toList();
     }
 
     /** The pods of a pool's members, ordered by name. */

@@ -2,6 +2,7 @@ package dev.tepui.cli.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.crd.kept.CreationRequest;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSpec;
 import dev.tepui.crd.v1alpha1.LocalReference;
@@ -36,6 +37,7 @@ public final class Manifests {
         spec.setPoolRef(table.getSpec().getPoolRef());
         Backup backup = new Backup();
         backup.setMetadata(metadata(table, resourceName));
+        CreationRequest.mark(backup, now);
         backup.setSpec(spec);
         backup.setStatus(null);
         return backup;
@@ -78,6 +80,7 @@ public final class Manifests {
         spec.setRestoreFrom(source);
         Table table = new Table();
         table.setMetadata(metadata(original, resourceName));
+        CreationRequest.mark(table, now);
         table.setSpec(spec);
         table.setStatus(null);
         return table;

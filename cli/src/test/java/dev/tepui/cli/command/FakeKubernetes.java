@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.tepui.crd.kept.KeptList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class FakeKubernetes implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BASE = "/apis/tepui.dev/v1alpha1/namespaces/shop/";
+    private static final String SECRETS = "/api/v1/namespaces/shop/secrets";
 
     private final HttpServer server;
     private final Map<String, ObjectNode> resources = new ConcurrentHashMap<>();
@@ -59,6 +61,15 @@ final class FakeKubernetes implements AutoCloseable {
         secret.putObject("metadata").put("name", name).put("namespace", "shop").putPOJO("labels", labels);
         texts.forEach((key, text) -> secret.withObject("/data").put(key, text.getBytes(StandardCharsets.UTF_8)));
         resources.put("/api/v1/namespaces/shop/secrets/" + name, secret);
+    }
+
+    /** Publishes what a pool keeps. Requests to purge are confirmed at once. */
+    void putKept(KeptList list) {
+        resources.put(
+                "/api/v1/namespaces/shop/configmaps",
+                JSON.valueToTree(Map.of("items", List.of(list.toConfigMap("shop")))));
+        resources.put(
+                SECRETS, JSON.valueToTree(Map.of("metadata", Map.of("resourceVersion", "1"), "items", List.of())));
     }
 
     /** @param path the plural of the kind and the name, as in {@code tables/orders} */
@@ -127,6 +138,10 @@ final class FakeKubernetes implements AutoCloseable {
             writes.add(body.toString());
         } else if (operatorRuns) {
             resources.get(path).withObject("/status").set("lastHandledReconcileAt", request);
+        }
+        if (path.equals(SECRETS)) {
+            body.withObject("/metadata").put("name", "generated");
+            return body;
         }
         return resources.containsKey(path) ? resources.get(path) : body;
     }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.cli.Golden;
+import dev.tepui.crd.kept.KeptList;
+import dev.tepui.crd.kept.PurgeRequest;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +27,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PluginTest {
     private static final String CONFIRMED =
             "{\"metadata\":{\"annotations\":{\"tepui.dev/force-recovery\":\"1-5be0c9\"}}}";
+    private static final String DELETED = "2026-12-20T10:00:00Z";
+    private static final String UNTIL = "2026-12-27T10:00:00Z";
+    private static final KeptList KEPT = new KeptList(
+            "default",
+            List.of(
+                    new KeptList.Entry("Table", "t1", "orders", null, DELETED, UNTIL, "2026-12-22T08:00:00Z"),
+                    new KeptList.Entry("Table", "t2", "orders", null, DELETED, UNTIL, null),
+                    new KeptList.Entry("Table", "t3", "orders", "web", DELETED, UNTIL, null),
+                    new KeptList.Entry("Backup", "b1", "orders", null, DELETED, UNTIL, null)));
 
     private final InputStream standardInput = System.in;
     private FakeKubernetes kubernetes;
@@ -65,6 +78,7 @@ class PluginTest {
             restore orders --in-place              | 2 | needs --time or --backup
             restore orders --time yesterday        | 2 | Invalid time
             migrate                                | 2 | Missing required subcommand
+            purge                                  | 2 | Missing required subcommand
             migrate plan orders                    | 2 | --region
             recover --context absent               | 1 | has no context absent
             status --kubeconfig absent             | 1 | Cannot read the kubeconfig
@@ -94,6 +108,36 @@ class PluginTest {
         assertThat(result.out()).isEqualTo(Golden.text("out-slow-requests.txt"));
         assertThat(result.err()).contains("Cannot read the log of default-c-0");
         assertThat(run("", "slow -o json").out()).containsSubsequence("R1", "R2", "R3");
+    }
+
+    @Test
+    void shouldListWhatIsKept() throws IOException {
+        kubernetes.putKept(KEPT);
+        Golden.assertMatches("out-kept.txt", run("", "kept").out());
+
+        kubernetes.putKept(new KeptList("default", List.of()));
+        assertThat(run("", "kept").out()).contains("Nothing is kept");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            orders | purge table orders                    | 0 | t1,t2
+            ''     | purge table t2 --yes                  | 0 | t2
+            ''     | purge table orders --tenant web --yes | 0 | t3
+            ''     | purge backup orders --yes             | 0 | b1
+            yes    | purge table orders                    | 1 | ''
+            ''     | purge table orders                    | 1 | ''
+            ''     | purge backup t1 --yes                 | 1 | ''
+            """)
+    void shouldPurgeOnlyWhatIsSelectedAndConfirmed(String typed, String arguments, int code, String ids) {
+        kubernetes.putKept(KEPT);
+
+        Result result = run(typed, arguments);
+
+        assertThat(result.code()).as(result.err()).isEqualTo(code);
+        assertThat(kubernetes.writes().stream()
+                        .map(body -> PurgeRequest.in(new KubernetesSerialization().unmarshal(body, Secret.class))))
+                .isEqualTo(ids.isEmpty() ? List.of() : List.of(new PurgeRequest("default", List.of(ids.split(",")))));
     }
 
     @Test
