@@ -57,8 +57,10 @@ spec:
       openAPIV3Schema:
         description: "A Table is a DynamoDB table that a StoragePool stores. Its fields\
           \ are compatible with the Table of AWS Controllers for Kubernetes (ACK).\
-          \ Deleting the resource deletes the table and its data, unless it has the\
-          \ annotation `tepui.dev/deletion-policy: retain`."
+          \ After you delete the resource, the pool keeps the table for the undo period,\
+          \ and applying the resource again brings it back. The annotation `tepui.dev/deletion-policy`\
+          \ changes that: `delete` deletes the table permanently, and `retain` lets\
+          \ it keep serving."
         properties:
           spec:
             description: "The desired state of the table. An omitted field is unmanaged:\
@@ -3234,7 +3236,8 @@ spec:
                       type: "string"
                     replicaStatus:
                       description: "The state of the replica: `CREATING`, `ACTIVE`,\
-                        \ `DELETING` or `CREATION_FAILED`."
+                        \ `DELETING`, `CREATION_FAILED`, or `ARCHIVED` while that\
+                        \ region keeps its deleted table."
                       type: "string"
                     replicaStatusDescription:
                       description: "The reason why the replica is not active, or how\

@@ -1,4 +1,4 @@
-# An on-demand backup. It outlives the table, and is deleted when the Backup resource is deleted.
+# An on-demand backup. It outlives the table, and is deleted seven days after the Backup resource.
 apiVersion: tepui.dev/v1alpha1
 kind: Table
 metadata:

@@ -46,9 +46,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: "A Backup is an on-demand backup of a table in the object store\
-          \ of its pool. It outlives the table. Deleting the resource deletes the\
-          \ backup, unless it has the annotation `tepui.dev/deletion-policy: retain`\
-          \ or the backup was created through the DynamoDB API."
+          \ of its pool. It outlives the table. After you delete the resource, the\
+          \ pool keeps the backup for the undo period, and applying the resource again\
+          \ brings it back. The annotation `tepui.dev/deletion-policy` changes that:\
+          \ `delete` deletes the backup permanently, and `retain` leaves it available."
         properties:
           spec:
             description: "The table to back up, and the name of the backup. All fields\

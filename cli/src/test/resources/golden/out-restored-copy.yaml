@@ -2,6 +2,8 @@
 apiVersion: "tepui.dev/v1alpha1"
 kind: "Table"
 metadata:
+  annotations:
+    tepui.dev/created-by-request: "2026-12-23T14:05:00Z"
   name: "orders-restored-20261223-140500"
   namespace: "shop"
 spec:

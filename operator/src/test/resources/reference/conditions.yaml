@@ -74,6 +74,26 @@ reasons:
     Table: Stalled=True, ACK.ResourceSynced=False
     action: To delete the table, set `spec.deletionProtectionEnabled` to `false`. To keep it, retain it first.
     see: tables.md#deletion-and-retention
+  UnknownDeletionPolicy:
+    StoragePool: Stalled=True
+    Table: Stalled=True, ACK.ResourceSynced=False
+    Backup: Stalled=True, ACK.ResourceSynced=False
+    action: Set the annotation to `retain` or `delete`, or remove it.
+    see: tables.md#deletion-and-retention
+  UndoUnavailable:
+    Table: Stalled=True, ACK.ResourceSynced=False
+    Backup: Stalled=True, ACK.ResourceSynced=False
+    action: Finish the upgrade of the pool. To delete the data permanently now, set the deletion policy to `delete`.
+    see: tables.md#deletion-and-retention
+  DrainingSinks:
+    Table: Ready=False, Reconciling=True, ACK.ResourceSynced=False
+    action: Wait, or repair the receiver. To discard the changes of a sink, remove it from `spec.streamSinks`.
+    see: streams.md#deleted-tables
+  UndoBlocked:
+    Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
+    Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
+    action: Remove the cause in the message. To start empty, purge the kept table.
+    see: tables.md#undoing-a-deletion
   DeletionPending:
     Table: Ready=False, Reconciling=True, ACK.ResourceSynced=False
     action: Wait. To delete the table and its items, also delete the other Table resource with this `tableName`.
@@ -649,6 +669,20 @@ events:
     type: Normal
     object: StoragePool
     meaning: A member no longer has that damage.
+  DeletionUndone:
+    type: Normal
+    object: Table, Backup
+    meaning: The resource brought back a kept table or backup.
+  Evicted:
+    type: Warning
+    object: StoragePool, ConfigMap
+    meaning: >-
+      The pool deleted a kept table before the end of its undo period, to free disk space. A tenant gets the event on
+      the ConfigMap that lists its kept tables.
+  Kept:
+    type: Normal
+    object: Table, Backup
+    meaning: The resource was deleted, and the pool keeps the table or backup for the undo period.
   PodStuck:
     type: Warning
     object: StoragePool

@@ -159,8 +159,8 @@ public interface OperatorSettings {
         Duration refresh();
 
         /**
-         * How long the items of a deleted Table are kept, so that another Table with the same tableName can adopt them.
-         * GitOps tools may delete a renamed resource before they create its successor.
+         * How long the table of a deleted Table keeps serving, so that another Table with the same tableName can adopt
+         * it without an interruption. GitOps tools may delete a renamed resource before they create its successor.
          */
         @WithDefault("10s")
         Duration renaming();

@@ -7,6 +7,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.BackupApplier;
 import dev.tepui.operator.apply.FunctionApplier;
+import dev.tepui.operator.apply.KeptApplier;
 import dev.tepui.operator.apply.OperatorCa;
 import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.apply.RegionApplier;
@@ -30,6 +31,7 @@ import dev.tepui.operator.observe.BackupListCache;
 import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.DefaultSharedPool;
+import dev.tepui.operator.observe.KeptObserver;
 import dev.tepui.operator.observe.NamespaceClaims;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.PoolTables;
@@ -43,6 +45,7 @@ import dev.tepui.operator.pool.ClientAccess;
 import dev.tepui.operator.pool.PoolReconciler;
 import dev.tepui.operator.pool.Sharing;
 import dev.tepui.operator.table.TableReconciler;
+import dev.tepui.operator.table.UndoSteps;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -252,8 +255,20 @@ public class Wiring {
 
     @Produces
     @Singleton
-    TableResources tableResources(KubernetesClient client, NodeClient nodes, AdminTokens tokens) {
-        return new TableResources(client, new PoolTables(client, nodes, tokens));
+    TableResources tableResources(KubernetesClient client, NodeClient nodes, AdminTokens tokens, Clock clock) {
+        return new TableResources(client, new PoolTables(client, nodes, tokens), clock);
+    }
+
+    @Produces
+    @Singleton
+    KeptApplier keptApplier(NodeClient nodes) {
+        return new KeptApplier(nodes);
+    }
+
+    @Produces
+    @Singleton
+    UndoSteps undoSteps(NodeClient nodes, KeptApplier applier, OperatorSettings settings, Clock clock) {
+        return new UndoSteps(new KeptObserver(nodes, settings.undoPeriod(), clock), applier, clock);
     }
 
     @Produces

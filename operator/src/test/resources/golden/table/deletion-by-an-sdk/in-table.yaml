@@ -5,7 +5,7 @@ metadata:
   namespace: shop
   uid: table-uid
   generation: 1
-  annotations: {tepui.dev/deleted-by-sdk: "true"}
+  annotations: {tepui.dev/deleted-by-sdk: "2026-11-23T11:59:50Z"}
   deletionTimestamp: "2026-11-23T11:59:51Z"
 spec:
   tableName: orders

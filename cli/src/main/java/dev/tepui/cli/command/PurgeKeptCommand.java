@@ -61,8 +61,7 @@ abstract class PurgeKeptCommand extends ClusterCommand {
     }
 
     private static void purge(Cluster cluster, KeptList list) {
-        PurgeRequest request = new PurgeRequest(
-                list.pool(), list.ids());
+        PurgeRequest request = new PurgeRequest(list.pool(), list.ids());
         Secret secret = cluster.client().resource(request.toSecret()).create();
         try {
             cluster.client()

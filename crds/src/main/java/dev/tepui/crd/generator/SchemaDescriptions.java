@@ -15,9 +15,10 @@ final class SchemaDescriptions {
                 describeKind(
                         root,
                         "A Table is a DynamoDB table that a StoragePool stores. Its fields are compatible with the"
-                                + " Table of AWS Controllers for Kubernetes (ACK). Deleting the resource deletes the"
-                                + " table and its data, unless it has the annotation `tepui.dev/deletion-policy:"
-                                + " retain`.",
+                                + " Table of AWS Controllers for Kubernetes (ACK). After you delete the resource,"
+                                + " the pool keeps the table for the undo period, and applying the resource again"
+                                + " brings it back. The annotation `tepui.dev/deletion-policy` changes that: `delete`"
+                                + " deletes the table permanently, and `retain` lets it keep serving.",
                         "The desired state of the table. An omitted field is unmanaged: the table keeps its current"
                                 + " value, which clients can change through the DynamoDB API. The exceptions are"
                                 + " `billingMode`, which has a default, and `autoscaling`, `migration` and the resource"
@@ -42,9 +43,10 @@ final class SchemaDescriptions {
                 describeKind(
                         root,
                         "A Backup is an on-demand backup of a table in the object store of its pool. It outlives the"
-                                + " table. Deleting the resource deletes the backup, unless it has the annotation"
-                                + " `tepui.dev/deletion-policy: retain` or the backup was created through the DynamoDB"
-                                + " API.",
+                                + " table. After you delete the resource, the pool keeps the backup for the undo"
+                                + " period, and applying the resource again brings it back. The annotation"
+                                + " `tepui.dev/deletion-policy` changes that: `delete` deletes the backup permanently,"
+                                + " and `retain` leaves it available.",
                         "The table to back up, and the name of the backup. All fields are immutable.");
             case "BackupSchedule" ->
                 describeKind(

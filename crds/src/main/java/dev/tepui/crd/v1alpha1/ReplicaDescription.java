@@ -29,7 +29,8 @@ public record ReplicaDescription(
         @JsonPropertyDescription("Exists for compatibility with ACK and is never set.")
         String replicaInaccessibleDateTime,
 
-        @JsonPropertyDescription("The state of the replica: `CREATING`, `ACTIVE`, `DELETING` or `CREATION_FAILED`.")
+        @JsonPropertyDescription("The state of the replica: `CREATING`, `ACTIVE`, `DELETING`, `CREATION_FAILED`,"
+                + " or `ARCHIVED` while that region keeps its deleted table.")
         String replicaStatus,
 
         @JsonPropertyDescription(

@@ -185,6 +185,8 @@ final class OperatorUnderTest implements AutoCloseable {
                         "TEPUI_TABLE_REFRESH", "1s"));
         // Most tests that delete a Table are not renaming it.
         builder.environment().put("TEPUI_TABLE_RENAMING", "0s");
+        // The fake pool has a version that cannot keep deleted tables.
+        builder.environment().put("TEPUI_UNDO_PERIOD", "0s");
         builder.environment().put("TEPUI_BACKUP_REFRESH", "1s");
         builder.environment().put("TEPUI_PROVISIONING_TLS_URL", tlsUrl());
         builder.environment().put("QUARKUS_HTTP_SSL_PORT", "8443");

@@ -36,7 +36,11 @@ public final class BackupApplier {
 
     /** Deletes the backup in the pool and returns the pool's response. */
     public NodeResponse<Void> perform(BackupDeletion.Delete delete) {
-        LOG.infof("deleting a backup pool=%s backup=%s", delete.access().pool(), delete.id());
-        return nodes.deleteBackup(delete.access(), delete.id());
+        LOG.infof(
+                "deleting a backup pool=%s backup=%s kept=%s",
+                delete.access().pool(), delete.id(), delete.keep().isPresent());
+        return delete.keep()
+                .map(request -> nodes.keep(delete.access(), request))
+                .orElseGet(() -> nodes.deleteBackup(delete.access(), delete.id()));
     }
 }

@@ -1,7 +1,9 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.VerificationTable;
+import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.plan.backup.SchedulePlan;
@@ -31,7 +33,7 @@ public final class ScheduleApplier {
                     backup.getMetadata().getName());
             ResourceCreator.tryCreate(backup, client);
         });
-        plan.delete().forEach(backup -> delete(backup, client));
+        plan.delete().forEach(backup -> deleteExpired(backup, client));
         switch (plan.proof()) {
             case VerificationPlan.None none -> {}
             case VerificationPlan.Wait wait -> {}
@@ -62,6 +64,15 @@ public final class ScheduleApplier {
         return existing == null || VerificationTable.isOf(observed.schedule(), existing)
                 ? restore
                 : VerificationPlan.Blocked.nameInUse(observed.name());
+    }
+
+    /** A backup that is past its retention is not kept. One that has changed since the plan waits for the next. */
+    private static void deleteExpired(Backup backup, KubernetesClient client) {
+        if (ResourceDeleter.tryDelete(backup, Annotations.OWN_DELETION_POLICY, Annotations.DELETE, client)) {
+            LOG.infof(
+                    "deleted a backup after its retention namespace=%s name=%s",
+                    backup.getMetadata().getNamespace(), backup.getMetadata().getName());
+        }
     }
 
     private static void delete(HasMetadata resource, KubernetesClient client) {

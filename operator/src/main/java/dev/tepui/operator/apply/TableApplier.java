@@ -110,7 +110,7 @@ public final class TableApplier {
     }
 
     /** Deletes the table in the pool and returns the pool's response. */
-    public NodeResponse<TableState> perform(TableDeletion.Delete delete) {
+    public NodeResponse<?> perform(TableDeletion.Delete delete) {
         if (delete.unprotect().isPresent()) {
             NodeResponse<TableState> unprotected = nodes.putTable(
                     delete.access(),
@@ -125,8 +125,23 @@ public final class TableApplier {
                 return unprotected;
             }
         }
-        LOG.infof("deleting a table pool=%s table=%s", delete.access().pool(), delete.tableName());
-        return nodes.deleteTable(delete.access(), delete.tableName(), delete.resource(), delete.discardsWrites());
+        LOG.infof(
+                "deleting a table pool=%s table=%s kept=%s",
+                delete.access().pool(), delete.tableName(), delete.keep().isPresent());
+        return delete.keep().isPresent()
+                ? nodes.keep(delete.access(), delete.keep().get())
+                : nodes.deleteTable(delete.access(), delete.tableName(), delete.resource(), delete.discardsWrites());
+    }
+
+    /** Changes the sinks of a deleted table. Returns why the pool has not confirmed that. */
+    public Optional<String> perform(TableDeletion.Drain drain) {
+        return drain.change().flatMap(change -> {
+            LOG.infof(
+                    "updating the sinks of a deleted table pool=%s table=%s",
+                    drain.access().pool(), change.name());
+            NodeResponse<TableState> response = nodes.putTable(drain.access(), change);
+            return response instanceof NodeResponse.Ok ? Optional.empty() : Optional.of(response.describe());
+        });
     }
 
     /** Sends the administrator's decisions to a recovering pool. The next reconciliation retries a failure. */

@@ -1,10 +1,9 @@
 package dev.tepui.operator.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
+import dev.tepui.crd.kept.CreationRequest;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.operator.desired.IndexList;
@@ -14,6 +13,7 @@ import dev.tepui.operator.desired.SpecPolicy;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.DeletionPolicy;
 import dev.tepui.operator.naming.TableNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -24,9 +24,8 @@ import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -93,11 +92,13 @@ public final class TableResources {
 
     private final KubernetesClient client;
     private final PoolTables pools;
+    private final Clock clock;
     private final TableQuotaGate quota;
 
-    public TableResources(KubernetesClient client, PoolTables pools) {
+    public TableResources(KubernetesClient client, PoolTables pools, Clock clock) {
         this.client = client;
         this.pools = pools;
+        this.clock = clock;
         this.quota = new TableQuotaGate(client, pools);
     }
 
@@ -159,7 +160,8 @@ public final class TableResources {
             if (stale.isPresent()) {
                 return stale.get();
             }
-            if (tryCreateResource(table)) {
+            CreationRequest.mark(table, clock.instant());
+            if (ResourceCreator.tryCreate(table, client)) {
                 return new Result.Done();
             }
             Optional<Table> other = find(tenancy, tableName);
@@ -328,10 +330,8 @@ public final class TableResources {
             if (rejection.isPresent()) {
                 return rejection.get();
             }
-            String version = table.getMetadata().getResourceVersion();
-            if (!runAndDetectConflict(
-                    () -> client.resource(table).lockResourceVersion(version).delete())) {
-                markDeletedBySdk(table);
+            if (ResourceDeleter.tryDelete(
+                    table, Annotations.DELETED_BY_SDK, clock.instant().toString(), client)) {
                 return new Result.Done();
             }
         }
@@ -357,42 +357,9 @@ public final class TableResources {
                     HttpURLConnection.HTTP_CONFLICT,
                     "The Table resource " + table.getMetadata().getName() + " has deletion-policy retain."));
         }
-        return Optional.empty();
-    }
-
-    /**
-     * Marks the resource as deleted by an SDK. Done after the deletion, because otherwise the annotation could remain
-     * on a surviving resource forever.
-     */
-    private void markDeletedBySdk(Table table) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        // The API server rejects the patch if the resource has been recreated.
-        patch.withObject("/metadata").put("uid", table.getMetadata().getUid());
-        patch.withObject("/metadata/annotations").put(Annotations.DELETED_BY_SDK, "true");
-        try {
-            client.resource(table).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
-        } catch (KubernetesClientException e) {
-            if (!GONE_OR_RECREATED.contains(e.getCode())) {
-                throw e;
-            }
-        }
-    }
-
-    /** Creates the resource. Returns false if its name is taken. */
-    private boolean tryCreateResource(Table table) {
-        return !runAndDetectConflict(() -> client.resource(table).create());
-    }
-
-    private static boolean runAndDetectConflict(Runnable write) {
-        try {
-            write.run();
-            return false;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return true;
-            }
-            throw e;
-        }
+        return DeletionPolicy.problem(table)
+                .map(problem ->
+                        new Result.Rejected(HttpURLConnection.HTTP_CONFLICT, managedBy(table) + ". " + problem));
     }
 
     private Optional<Table> find(Tenancy tenancy, String tableName) {

@@ -25,11 +25,13 @@ import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.backup.BackupDeletion;
 import dev.tepui.operator.plan.backup.BackupPlan;
+import dev.tepui.operator.plan.table.UndoPlan;
 import dev.tepui.operator.status.BackupStatusOf;
 import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.table.PoolUpdateFilter;
+import dev.tepui.operator.table.UndoSteps;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
@@ -75,6 +77,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     private final BackupObserver observer;
     private final ClaimedTables tables;
     private final BackupApplier applier;
+    private final UndoSteps undo;
     private final StatusApplier statusApplier;
     private final ScheduledBackups scheduled = new ScheduledBackups();
     private final BackupSettings settings;
@@ -84,11 +87,13 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
             BackupObserver observer,
             ClaimedTables tables,
             BackupApplier applier,
+            UndoSteps undo,
             BackupSettings settings,
             Clock clock) {
         this.observer = observer;
         this.tables = tables;
         this.applier = applier;
+        this.undo = undo;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
         this.clock = clock;
@@ -125,7 +130,14 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         if (observed.isAvailableInUnreachablePool()) {
             return UpdateControl.<Backup>noUpdate().rescheduleAfter(settings.refresh());
         }
-        BackupPlan plan = BackupPlan.of(observed);
+        UndoPlan undone =
+                undo.perform(UndoPlan.of(observed, undo.observer()::ofAccount), observed.poolNames(), context);
+        if (undone instanceof UndoPlan.Undo) {
+            return UpdateControl.<Backup>noUpdate().rescheduleAfter(IMMEDIATELY);
+        }
+        BackupPlan plan = undone instanceof UndoPlan.Wait(var reason, var message)
+                ? new BackupPlan.Wait(reason, message)
+                : BackupPlan.of(observed);
         Optional<NodeResponse<BackupState>> begun = applier.perform(plan, backup, context.getClient());
         BackupStatus status = BackupStatusOf.compute(observed, plan, begun, clock.instant());
         boolean outdated = statusApplier.write(backup, status, context);
@@ -138,7 +150,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
             return wait(settings.refresh());
         }
         ObservedBackup observed = observer.observe(backup, context);
-        BackupDeletion deletion = BackupDeletion.of(observed);
+        BackupDeletion deletion = BackupDeletion.of(observed, undo.observer().undoPeriod());
         boolean backupRemains =
                 observed.cascading() || observed.pool().isEmpty() || deletion instanceof BackupDeletion.Retain;
         scheduled.release(backup, backupRemains, context.getClient());
@@ -147,6 +159,11 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
             case BackupDeletion.Retain retain -> {
                 statusApplier.report(backup, new Notice(false, "Retained", retain.message()), context);
                 yield removeFinalizer(backup, context);
+            }
+            case BackupDeletion.Blocked(var reason, var message) -> {
+                statusApplier.write(
+                        backup, BackupStatusOf.deletionBlocked(backup, reason, message, clock.instant()), context);
+                yield wait(WHILE_WAITING);
             }
             case BackupDeletion.Wait wait -> waiting(backup, wait.reason(), wait.message(), context);
             case BackupDeletion.Delete delete -> delete(backup, delete, context);
@@ -184,7 +201,10 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
 
     private DeleteControl delete(Backup backup, BackupDeletion.Delete delete, Context<Backup> context) {
         return switch (applier.perform(delete)) {
-            case NodeResponse.Ok<Void> ok -> removeFinalizer(backup, context);
+            case NodeResponse.Ok<Void> ok -> {
+                delete.keep().ifPresent(request -> undo.reportKept(request, BackupObserver.poolOf(backup), context));
+                yield removeFinalizer(backup, context);
+            }
             case NodeResponse.NotFound<Void> gone -> removeFinalizer(backup, context);
             case NodeResponse.Unreachable<Void> unreachable ->
                 waiting(backup, ConditionReason.DELETING, "The pool has not confirmed the deletion yet.", context);

@@ -1,5 +1,9 @@
 package dev.tepui.operator.desired;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.naming.Annotations;
@@ -19,6 +23,8 @@ import java.util.Optional;
  * mount it, so they see changes without a restart.
  */
 public final class AccessSecret {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private AccessSecret() {}
 
     /** @param since the time at which the session keys last changed */
@@ -39,6 +45,16 @@ public final class AccessSecret {
         return new SecretBuilder(settings)
                 .addToData(TlsSecretData.encode(Map.of(PoolNames.CREDENTIALS_KEY, file)))
                 .build();
+    }
+
+    /** The credentials for external systems by their stored names; missing if the Secret has none that are readable. */
+    public static JsonNode credentialsIn(Secret secret) {
+        String file = TlsSecretData.in(secret).getOrDefault(PoolNames.CREDENTIALS_KEY, "{}");
+        try {
+            return JSON.readTree(file).path("secrets");
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance();
+        }
     }
 
     /** The file in the Secret; {@link AccessFile#NONE} if it is missing or unreadable. */

@@ -25,7 +25,7 @@ final class PoolObject {
                 .build();
     }
 
-    private static OwnerReference owner(StoragePool pool) {
+    static OwnerReference owner(StoragePool pool) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(pool.getApiVersion())
                 .withKind(pool.getKind())

@@ -2,6 +2,7 @@ package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.DeletionPolicy;
 import dev.tepui.operator.naming.Labels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -21,7 +22,8 @@ public record ScheduleMembership(String schedule, boolean retained) {
         ObjectMeta metadata = backup.getMetadata();
         return Optional.ofNullable(metadata.getLabels())
                 .map(labels -> labels.get(Labels.SCHEDULE))
-                .map(schedule -> new ScheduleMembership(schedule, Annotations.retains(metadata.getAnnotations())));
+                .map(schedule -> new ScheduleMembership(
+                        schedule, !DeletionPolicy.of(backup).allowsDeletion()));
     }
 
     /** The inverse of {@link #text}. */

@@ -26,14 +26,22 @@ public final class VerificationTable {
         return schedule + "-proof";
     }
 
+    /** Whether a Table verifies a backup of the schedule in its label. */
+    public static boolean isOfAnySchedule(Table table) {
+        Map<String, String> labels = table.getMetadata().getLabels();
+        return labels != null && labels.containsKey(Labels.SCHEDULE) && isOf(labels.get(Labels.SCHEDULE), table);
+    }
+
     /** Whether a Table is the schedule's own, rather than a user's table or a copy that a user keeps. */
     public static boolean isOf(BackupSchedule schedule, Table table) {
+        return isOf(schedule.getMetadata().getName(), table);
+    }
+
+    private static boolean isOf(String schedule, Table table) {
         RestoreSource source = table.getSpec().getRestoreFrom();
-        return name(schedule.getMetadata().getName()).equals(table.getMetadata().getName())
+        return name(schedule).equals(table.getMetadata().getName())
                 && table.getMetadata().getLabels() != null
-                && schedule.getMetadata()
-                        .getName()
-                        .equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
+                && schedule.equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
                 && source != null
                 && source.backupRef() != null;
     }

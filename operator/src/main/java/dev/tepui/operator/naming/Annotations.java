@@ -1,6 +1,8 @@
 package dev.tepui.operator.naming;
 
+import dev.tepui.crd.kept.CreationRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -27,7 +29,7 @@ public final class Annotations {
     /** On such a Table: the fence of the latest attempt that relies on the resource. */
     public static final String CREATION_FENCE = "tepui.dev/creation-fence";
 
-    /** On a terminating Table: an SDK requested the deletion, so the operator does not wait for a renamed resource. */
+    /** On a Table: the time at which an SDK requested the deletion, which is then neither delayed nor undoable. */
     public static final String DELETED_BY_SDK = "tepui.dev/deleted-by-sdk";
 
     /** On a StoragePool: the token of the quorum loss for which an administrator confirms a forced recovery. */
@@ -83,12 +85,18 @@ public final class Annotations {
     /** The deletion policy that keeps the underlying table or backup when its resource is deleted. */
     public static final String RETAIN = "retain";
 
+    /** The deletion policy that deletes the underlying table or backup without an undo period. */
+    public static final String DELETE = "delete";
+
     /** On a resource: what happens to the underlying table or backup when the resource is deleted. */
     public static final String OWN_DELETION_POLICY = "tepui.dev/deletion-policy";
 
     private static final String PAUSED = "tepui.dev/paused";
     private static final String REQUESTED_AT = "tepui.dev/reconcile-requested-at";
     private static final String CERTIFICATES_REQUESTED_AT = "tepui.dev/certificates-requested-at";
+
+    /** Exceeds the time that a request takes, and the usual clock skew between the operator and the API server. */
+    private static final Duration SDK_DELETION_WITHIN = Duration.ofMinutes(1);
 
     private Annotations() {}
 
@@ -123,9 +131,21 @@ public final class Annotations {
         return Boolean.parseBoolean(all(resource).get(IGNORE_EARLIER_VOLUMES));
     }
 
-    /** Whether an SDK requested the deletion of the resource. */
+    /**
+     * Whether an SDK requested the deletion of a terminating resource. The annotation is written first and stays if the
+     * request fails, so it does not apply to a later deletion.
+     */
     public static boolean isDeletedBySdk(HasMetadata resource) {
-        return all(resource).containsKey(DELETED_BY_SDK);
+        Instant deletedAt = Instant.parse(resource.getMetadata().getDeletionTimestamp());
+        return Optional.ofNullable(all(resource).get(DELETED_BY_SDK))
+                .flatMap(Annotations::time)
+                .filter(requestedAt -> deletedAt.isBefore(requestedAt.plus(SDK_DELETION_WITHIN)))
+                .isPresent();
+    }
+
+    /** The value of {@link CreationRequest#ANNOTATION}, or null. */
+    public static String creationRequest(HasMetadata resource) {
+        return all(resource).get(CreationRequest.ANNOTATION);
     }
 
     /** The ARN of the existing backup that a resource represents; null if the resource requests its own backup. */
@@ -203,13 +223,17 @@ public final class Annotations {
 
     /** Whether the deletion policy keeps the underlying object when the resource is deleted. */
     public static boolean retains(Map<String, String> annotations) {
+        return deletionPolicy(annotations).filter(RETAIN::equalsIgnoreCase).isPresent();
+    }
+
+    static Optional<String> deletionPolicy(Map<String, String> annotations) {
         if (annotations == null) {
-            return false;
+            return Optional.empty();
         }
         String policy = null;
         for (String prefix : PREFIXES) {
             policy = annotations.getOrDefault(prefix + DELETION_POLICY, policy);
         }
-        return RETAIN.equalsIgnoreCase(policy);
+        return Optional.ofNullable(policy);
     }
 }

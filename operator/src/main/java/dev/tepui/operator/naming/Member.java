@@ -43,6 +43,9 @@ public record Member(String zone, int cell, String host) {
 
     private static final int TENANTS = 14;
 
+    /** The first pool version that keeps deleted tables and backups, and drains the sinks of a deleted table. */
+    private static final int UNDO = 16;
+
     public String pod() {
         return podOf(host);
     }
@@ -135,6 +138,11 @@ public record Member(String zone, int cell, String host) {
     /** Whether all members support tenants. */
     public static boolean supportTenants(StoragePool pool) {
         return haveVersion(pool, TENANTS);
+    }
+
+    /** Whether all members can keep deleted tables and backups. */
+    public static boolean supportUndo(StoragePool pool) {
+        return haveVersion(pool, UNDO);
     }
 
     private static boolean haveVersion(StoragePool pool, int since) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.BackupState;
 import dev.tepui.admin.Bodies;
+import dev.tepui.admin.KeptState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.PoolMembers;
 import dev.tepui.admin.Quotas;
@@ -50,6 +51,8 @@ public final class HttpNodeClient implements NodeClient {
     private static final String RESTORES = "/v1/restores/";
     private static final String BACKUPS = "/v1/backups";
     private static final String ACCOUNTS = "/v1/accounts";
+    private static final String KEPT = "/v1/kept";
+    private static final String KEPT_OF_ALL = ACCOUNTS + "/kept";
     private static final String TENANTS = "/v1/tenants/";
     private static final String FENCES = "/v1/fences";
     private static final String TAKEOVER = "/v1/takeover";
@@ -203,6 +206,40 @@ public final class HttpNodeClient implements NodeClient {
         String path = tablePath(name) + "?resource=" + encode(resource)
                 + (discardsWrites ? "&discardUnreplicatedWrites=true" : "");
         return change(pool, host -> request(pool, host, path).DELETE(), body -> readResponse(body, TableState.class));
+    }
+
+    @Override
+    public NodeResponse<Void> keep(PoolAccess pool, KeptState.Request request) {
+        return change(pool, host -> request(pool, host, KEPT).POST(json(request)), HttpNodeClient::ignoreBody);
+    }
+
+    @Override
+    public NodeResponse<List<KeptState>> kept(PoolAccess pool) {
+        return kept(pool, KEPT);
+    }
+
+    @Override
+    public NodeResponse<List<KeptState>> keptOfAllAccounts(PoolAccess pool) {
+        return kept(pool, KEPT_OF_ALL);
+    }
+
+    private NodeResponse<List<KeptState>> kept(PoolAccess pool, String path) {
+        NodeResponse<List<KeptState>> response = firstResponse(
+                pool,
+                host -> request(pool, host, path).GET().build(),
+                body -> readResponse(body, KeptState.Listing.class).kept());
+        return response instanceof NodeResponse.NotFound ? new NodeResponse.Ok<>(List.of()) : response;
+    }
+
+    @Override
+    public NodeResponse<Void> undo(PoolAccess pool, String id, String resource) {
+        return put(pool, KEPT + "/" + encode(id), new KeptState.Undo(resource), HttpNodeClient::ignoreBody);
+    }
+
+    @Override
+    public NodeResponse<Void> purge(PoolAccess pool, String id) {
+        String path = (pool.tenant() == null ? KEPT_OF_ALL : KEPT) + "/" + encode(id);
+        return change(pool, host -> request(pool, host, path).DELETE(), HttpNodeClient::ignoreBody);
     }
 
     @Override

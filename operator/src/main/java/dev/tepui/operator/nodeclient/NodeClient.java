@@ -2,6 +2,7 @@ package dev.tepui.operator.nodeclient;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.BackupState;
+import dev.tepui.admin.KeptState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.PoolMembers;
 import dev.tepui.admin.Quotas;
@@ -110,6 +111,21 @@ public interface NodeClient {
 
     /** Starts the deletion of a table that the resource owns. */
     NodeResponse<TableState> deleteTable(PoolAccess pool, String name, String resource, boolean discardsWrites);
+
+    /** Deletes a table or backup so that the deletion can be undone. Returns Conflict before pool version 16. */
+    NodeResponse<Void> keep(PoolAccess pool, KeptState.Request request);
+
+    /** The kept tables and backups of the account, oldest first. Members of earlier releases keep none. */
+    NodeResponse<List<KeptState>> kept(PoolAccess pool);
+
+    /** Like {@link #kept}, for all accounts. */
+    NodeResponse<List<KeptState>> keptOfAllAccounts(PoolAccess pool);
+
+    /** Brings back a kept table or backup for the resource with this UID. */
+    NodeResponse<Void> undo(PoolAccess pool, String id, String resource);
+
+    /** Deletes a kept table or backup now. The pool's owner can purge those of all accounts. */
+    NodeResponse<Void> purge(PoolAccess pool, String id);
 
     /** The accounts of the pool's tenants. */
     NodeResponse<List<TenantEntry.Holding>> accounts(PoolAccess pool);

@@ -57,7 +57,8 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
         }
         long own = Optional.ofNullable(member.load().storeBytes()).orElse(0L);
         double room = Math.max(
-                own + member.disk().freeBytes(), SHARED_DISK_MIN * member.disk().totalBytes());
+                own + member.disk().freeBytes() + member.disk().keptBytes(),
+                SHARED_DISK_MIN * member.disk().totalBytes());
         PoolStorageGrowth growth = storage().growth();
         return own / Math.min(room, Math.max(amount(storage().size()), growth == null ? 0 : amount(growth.limit())));
     }

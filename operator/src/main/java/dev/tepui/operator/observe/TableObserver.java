@@ -67,8 +67,7 @@ public final class TableObserver {
         Optional<StoragePool> pool = context.getSecondaryResourcesAsStream(StoragePool.class)
                 .filter(candidate -> PoolNames.of(candidate).equals(names))
                 .findFirst();
-        Optional<PoolAccess> access = pool.flatMap(found -> tokens.access(found, tenancy))
-                .filter(found -> namespaces.mayUse(table, found, context.getClient()));
+        Optional<PoolAccess> access = pool.flatMap(found -> access(found, tenancy, table, context.getClient()));
         boolean cascading = CascadingDeletion.keepsDataOf(
                 table, () -> access.filter(found -> isProtected(found, table)).isPresent(), context.getClient());
         // Members that are being stopped respond late or never, and their response is not needed.
@@ -102,6 +101,11 @@ public final class TableObserver {
     /** How to reach a pool's members; empty while it has no token. */
     public Optional<PoolAccess> access(StoragePool pool, Tenancy tenancy) {
         return tokens.access(pool, tenancy);
+    }
+
+    /** Like {@link #access(StoragePool, Tenancy)}, but empty for an object of a later namespace with that name. */
+    public Optional<PoolAccess> access(StoragePool pool, Tenancy tenancy, HasMetadata object, KubernetesClient client) {
+        return access(pool, tenancy).filter(found -> namespaces.mayUse(object, found, client));
     }
 
     /** A namespace's tables in a pool; none while it does not respond. */

@@ -1,5 +1,6 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.admin.KeptState;
 import dev.tepui.admin.TenantEntry;
 import dev.tepui.crd.v1alpha1.PoolSharing;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -19,6 +20,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,7 +38,7 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
     }
 
     /** The pools that may read an object: those of its namespace, and the shared ones. */
-    static Set<ResourceID> poolsFor(HasMetadata object, EventSourceContext<StoragePool> context) {
+    public static Set<ResourceID> poolsFor(HasMetadata object, EventSourceContext<StoragePool> context) {
         return context.getPrimaryCache()
                 .list(pool -> pool.getSpec().getSharing() != null
                         || pool.getMetadata()
@@ -50,6 +52,17 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
     public Optional<List<TenantEntry.Holding>> accounts(PoolAccess access) {
         return nodes.accounts(access) instanceof NodeResponse.Ok<List<TenantEntry.Holding>> ok
                 ? Optional.of(ok.value())
+                : Optional.empty();
+    }
+
+    /** The accounts that have kept tables or backups, by their latest deletion, newest first; empty as above. */
+    public Optional<List<String>> accountsWithKeptData(PoolAccess access) {
+        return nodes.keptOfAllAccounts(access) instanceof NodeResponse.Ok<List<KeptState>> ok
+                ? Optional.of(ok.value().reversed().stream()
+                        .map(KeptState::account)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList())
                 : Optional.empty();
     }
 

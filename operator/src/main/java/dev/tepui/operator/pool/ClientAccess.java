@@ -12,6 +12,7 @@ import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.CredentialsObserver;
+import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.plan.access.AccessPlan;
 import dev.tepui.operator.plan.access.CredentialsPlan;
@@ -91,9 +92,9 @@ public final class ClientAccess {
         tenants.active().forEach(tenant -> byAccount.put(tenant.account(), external.apply(tenant.tenancy())));
         List<ObservedCredentials> all =
                 Stream.concat(Stream.of(own), byAccount.values().stream()).toList();
-        CredentialsPlan credentials = CredentialsPlan.of(own).withTenants(byAccount);
-        AccessOutcome outcome = applier.apply(observer.observe(pool, tenants.active(), context), credentials, context)
-                .with(functions.apply(pool, all, context));
+        ObservedAccess access = observer.observe(pool, tenants.active(), context);
+        CredentialsPlan credentials = CredentialsPlan.of(own, byAccount, access.settings());
+        AccessOutcome outcome = applier.apply(access, credentials, context).with(functions.apply(pool, all, context));
         List<PoolTenantStatus> entries = tenants.statuses().stream()
                 .map(tenant -> TenantStatusOf.withSecrets(tenant, outcome, credentials))
                 .toList();

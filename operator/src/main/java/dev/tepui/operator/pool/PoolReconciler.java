@@ -256,7 +256,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                 yield DeleteControl.defaultDelete();
             }
             case PoolDeletion.Blocked blocked -> {
-                StoragePoolStatus status = PoolStatusOf.blocked(pool, blocked.message(), clock.instant());
+                StoragePoolStatus status =
+                        PoolStatusOf.blocked(pool, blocked.reason(), blocked.message(), clock.instant());
                 status.setTenants(access.settleTenants(pool, observer.access(pool), context));
                 statusApplier.write(pool, status, context);
                 yield DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_TROUBLED.toMillis());

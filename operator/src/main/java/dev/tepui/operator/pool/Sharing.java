@@ -43,7 +43,8 @@ public record Sharing(TenantObserver observer, TenantApplier applier) {
                         found -> Member.supportTenants(pool) && !Member.areHibernated(pool))
                 .flatMap(observer::accounts);
         ObservedTenants observed = observer.observe(pool, accounts.orElse(List.of()), context);
-        Optional<TenantPlan> performed = accounts.map(known -> new TenantPlan(observed, known))
+        Optional<TenantPlan> performed = accounts.flatMap(known -> observer.accountsWithKeptData(access.orElseThrow())
+                        .map(withKeptData -> new TenantPlan(observed, known, withKeptData)))
                 .filter(plan -> applier.tryPerform(plan, access.orElseThrow()));
         List<PoolTenantStatus> statuses =
                 new ArrayList<>(performed.map(TenantPlan::statuses).orElse(Tenancy.statusesOf(pool)));

@@ -38,6 +38,16 @@ public final class BackupStatusOf {
         return withConditions(copy(backup), backup, reconciling(Fact.Truth.FALSE, reason, message), now);
     }
 
+    /** The status of a backup whose deletion is blocked until the user acts. The backup stays available. */
+    public static BackupStatus deletionBlocked(Backup backup, ConditionReason reason, String message, Instant now) {
+        BackupStatus status = copy(backup);
+        Long generation = backup.getMetadata().getGeneration();
+        status.setObservedGeneration(generation);
+        status.setConditions(
+                Conditions.amend(conditionsBefore(backup), Fact.ofBlockedDeletion(reason, message), generation, now));
+        return status;
+    }
+
     /** The status of a backup whose reconciliation is paused. */
     public static BackupStatus paused(Backup backup, Instant now) {
         BackupStatus status = copy(backup);

@@ -2,6 +2,7 @@ package dev.tepui.operator.status;
 
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import java.util.List;
 
 /**
  * A finding of a reconciliation, before it is converted to a condition.
@@ -39,5 +40,12 @@ public record Fact(ConditionType type, Truth truth, ConditionReason reason, Stri
 
     static Fact isUnknown(ConditionType type, ConditionReason reason, String message) {
         return new Fact(type, Truth.UNKNOWN, reason, message);
+    }
+
+    /** The facts of a Table or Backup whose deletion waits for the user. */
+    static List<Fact> ofBlockedDeletion(ConditionReason reason, String message) {
+        return List.of(
+                isTrue(ConditionType.STALLED, reason, message),
+                isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
     }
 }

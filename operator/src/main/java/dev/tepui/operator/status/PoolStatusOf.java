@@ -138,9 +138,9 @@ public final class PoolStatusOf {
     }
 
     /** The status of a pool whose deletion is blocked. */
-    public static StoragePoolStatus blocked(StoragePool pool, String message, Instant now) {
+    public static StoragePoolStatus blocked(StoragePool pool, ConditionReason reason, String message, Instant now) {
         StoragePoolStatus status = copy(pool);
-        List<Fact> facts = List.of(Fact.isTrue(ConditionType.STALLED, ConditionReason.TABLES_REMAIN, message));
+        List<Fact> facts = List.of(Fact.isTrue(ConditionType.STALLED, reason, message));
         status.setConditions(Conditions.amend(
                 conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
         return status;

@@ -68,6 +68,24 @@ final class SinkStatusOf {
                                 + " is usable; see the condition CredentialsInvalid."));
     }
 
+    /** @param rejection why the pool has not applied a change of the sinks */
+    static String draining(TableState state, Optional<String> rejection) {
+        return "The deletion waits for the last changes to reach the stream sink "
+                + String.join(", ", names(state.streamSinks()))
+                + ". To discard the changes of a sink, remove it from spec.streamSinks, or set that field to []."
+                + state.streamSinks().stream()
+                        .filter(sink -> sink.lastFailure() != null)
+                        .map(sink -> " " + failure(sink))
+                        .collect(Collectors.joining())
+                + rejection
+                        .map(why -> " The pool has not applied spec.streamSinks: " + why)
+                        .orElse("");
+    }
+
+    private static String failure(TableState.Sink sink) {
+        return "The receiver of stream sink " + sink.name() + " does not accept changes: " + sink.lastFailure() + ".";
+    }
+
     /** No facts when there are no sinks. */
     static List<Fact> facts(TableState state) {
         List<TableState.Sink> sinks = state.streamSinks();
@@ -79,10 +97,7 @@ final class SinkStatusOf {
         if (!failing.isEmpty()) {
             return List.of(delivering(
                     ConditionReason.SINK_FAILING,
-                    failing.stream()
-                            .map(sink -> "The receiver of stream sink " + sink.name() + " does not accept changes: "
-                                    + sink.lastFailure() + ".")
-                            .collect(Collectors.joining(" "))));
+                    failing.stream().map(SinkStatusOf::failure).collect(Collectors.joining(" "))));
         }
         List<TableState.Sink> behind = sinks.stream()
                 .filter(sink -> DeliveryLag.isBehind(sink.oldestSeconds() - batchingWindowSeconds(sink)))

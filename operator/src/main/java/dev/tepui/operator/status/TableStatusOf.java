@@ -170,9 +170,7 @@ public final class TableStatusOf {
 
     /** The status of a table whose deletion is blocked until the user acts. The table continues to serve. */
     public static TableStatus deletionBlocked(Table table, ConditionReason reason, String message, Instant now) {
-        List<Fact> facts = List.of(
-                Fact.isTrue(ConditionType.STALLED, reason, message),
-                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
+        List<Fact> facts = Fact.ofBlockedDeletion(reason, message);
         TableStatus status = copy(table);
         Long generation = table.getMetadata().getGeneration();
         status.setObservedGeneration(generation);
@@ -199,6 +197,14 @@ public final class TableStatusOf {
                 Fact.isTrue(ConditionType.RECONCILING, reason, message),
                 Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
         return withConditions(status, table, facts, now);
+    }
+
+    /** The status of a deleted table whose sinks have undelivered changes. */
+    public static TableStatus draining(Table table, TableState state, Optional<String> rejection, Instant now) {
+        TableStatus status =
+                deleting(table, ConditionReason.DRAINING_SINKS, SinkStatusOf.draining(state, rejection), now);
+        status.setStreamSinks(SinkStatusOf.entries(state));
+        return status;
     }
 
     /** The status of a table after an unexpected error. */

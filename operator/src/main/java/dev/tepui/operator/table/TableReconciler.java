@@ -36,6 +36,7 @@ import dev.tepui.operator.plan.table.RestorePlan;
 import dev.tepui.operator.plan.table.TableDeletion;
 import dev.tepui.operator.plan.table.TableHold;
 import dev.tepui.operator.plan.table.TablePlan;
+import dev.tepui.operator.plan.table.UndoPlan;
 import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.MigrationStatusOf;
@@ -107,6 +108,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     private final ClaimedTables claimed;
     private final TableListings listings;
     private final TableApplier applier;
+    private final UndoSteps undo;
     private final StatusApplier statusApplier;
     private final Settings settings;
     private final Clock clock;
@@ -130,12 +132,14 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             ClaimedTables claimed,
             TableListings listings,
             TableApplier applier,
+            UndoSteps undo,
             Settings settings,
             Clock clock) {
         this.observer = observer;
         this.claimed = claimed;
         this.listings = listings;
         this.applier = applier;
+        this.undo = undo;
         this.statusApplier = new StatusApplier(clock);
         this.settings = settings;
         this.clock = clock;
@@ -180,9 +184,16 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         if (observed.isPoolBrieflyUnreachable()) {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_WAITING);
         }
+        UndoPlan undone =
+                undo.perform(UndoPlan.of(observed, undo.observer()::ofAccount), observed.poolNames(), context);
+        if (undone instanceof UndoPlan.Undo) {
+            return UpdateControl.<Table>noUpdate().rescheduleAfter(AT_ONCE);
+        }
         TableSpec spec = DesiredRegions.in(table, globalTables(table, context));
         EffectiveDefinition effective = EffectiveDefinition.of(spec);
-        TablePlan plan = TablePlan.of(withHold(observed, spec), effective, defaultPools(observed, context));
+        TablePlan plan = undone instanceof UndoPlan.Wait(var reason, var message)
+                ? new TablePlan.Wait(reason, message)
+                : TablePlan.of(withHold(observed, spec), effective, defaultPools(observed, context));
         if (listed.isPresent() && !(plan instanceof TablePlan.Keep)) {
             // A change needs the current state.
             return UpdateControl.<Table>noUpdate().rescheduleAfter(AT_ONCE);
@@ -238,8 +249,12 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         }
         ObservedTable observed = observer.observe(table, Optional.empty(), context);
         EffectiveDefinition effective = EffectiveDefinition.of(table.getSpec());
-        return switch (TableDeletion.of(observed, effective.definition())) {
-            case TableDeletion.Gone gone -> removeFinalizer(table, context);
+        return switch (TableDeletion.of(observed, effective, undo.observer().observe(observed, context.getClient()))) {
+            case TableDeletion.Gone gone -> {
+                // The pool has discarded the table by now if it was empty.
+                undo.refreshLists(observed.poolNames());
+                yield removeFinalizer(table, context);
+            }
             case TableDeletion.Retain retain -> {
                 statusApplier.report(table, new Notice(false, "Retained", retain.message()), context);
                 yield removeFinalizer(table, context);
@@ -254,6 +269,14 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             case TableDeletion.Wait wait -> {
                 deleting(table, wait.reason(), wait.message(), context);
                 yield wait(wait.reason() == ConditionReason.DELETING ? WHILE_CHANGING : WHILE_WAITING);
+            }
+            case TableDeletion.Drain drain -> {
+                statusApplier.write(
+                        table,
+                        TableStatusOf.draining(table, drain.state(), applier.perform(drain), clock.instant()),
+                        context);
+                boolean isStalled = drain.state().streamSinks().stream().anyMatch(sink -> sink.lastFailure() != null);
+                yield wait(isStalled ? WHILE_WAITING : WHILE_CHANGING);
             }
             case TableDeletion.Delete delete -> delete(table, delete, context);
         };
@@ -286,17 +309,18 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
 
     private DeleteControl delete(Table table, TableDeletion.Delete delete, Context<Table> context) {
         return switch (applier.perform(delete)) {
-            case NodeResponse.NotFound<TableState> gone -> removeFinalizer(table, context);
-            case NodeResponse.Ok<TableState> ok -> {
+            case NodeResponse.NotFound<?> gone -> removeFinalizer(table, context);
+            case NodeResponse.Ok<?> ok -> {
+                delete.keep().ifPresent(request -> undo.reportKept(request, TableObserver.poolOf(table), context));
                 deleting(table, ConditionReason.DELETING, "The pool is deleting the table.", context);
                 yield wait(WHILE_CHANGING);
             }
-            case NodeResponse.Unreachable<TableState> unreachable -> {
+            case NodeResponse.Unreachable<?> unreachable -> {
                 deleting(table, ConditionReason.DELETING, "The pool has not confirmed the deletion yet.", context);
                 yield wait(WHILE_WAITING);
             }
-            case NodeResponse.Conflict<TableState> conflict -> rejected(table, conflict.message(), context);
-            case NodeResponse.Invalid<TableState> invalid -> rejected(table, invalid.message(), context);
+            case NodeResponse.Conflict<?> conflict -> rejected(table, conflict.message(), context);
+            case NodeResponse.Invalid<?> invalid -> rejected(table, invalid.message(), context);
         };
     }
 

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Clock;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +35,7 @@ class TableResourcesTest {
                         Optional.empty(),
                         Optional.empty());
 
-                assertThat(new TableResources(client, null).delete(origin, "orders"))
+                assertThat(new TableResources(client, null, Clock.systemUTC()).delete(origin, "orders"))
                         .isEqualTo(new TableResources.Result.Rejected(
                                 503, "a request to the Kubernetes API failed: connection refused or host unreachable"));
             }

@@ -42,7 +42,10 @@ class BackupGoldenTest {
         ObservedBackup observed = observed(files);
         if (observed.backup().getMetadata().getDeletionTimestamp() != null) {
             files.check(Map.of(
-                    "deletion", Map.of("decision", BackupDeletion.of(observed).toString())));
+                    "deletion",
+                    Map.of(
+                            "decision",
+                            BackupDeletion.of(observed, files.undoPeriod()).toString())));
             return;
         }
         if (observed.isAvailableInUnreachablePool()) {

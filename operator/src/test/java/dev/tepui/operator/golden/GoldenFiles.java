@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,5 +172,10 @@ final class GoldenFiles {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The input {@code undo-period}; zero if it is absent. */
+    Duration undoPeriod() {
+        return optionalInput("undo-period", String.class).map(Duration::parse).orElse(Duration.ZERO);
     }
 }

@@ -19,11 +19,13 @@ import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.observe.ClusterTopology;
 import dev.tepui.operator.observe.ConflictingTables;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.EarlierData;
 import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.observe.ObservedTableDeletion;
 import dev.tepui.operator.observe.ResourceRename;
 import dev.tepui.operator.observe.RestoreOrigin;
 import dev.tepui.operator.observe.TableObserver;
@@ -52,7 +54,8 @@ import org.junit.jupiter.api.TestFactory;
  * <p>Inputs: {@code in-table}, {@code in-pool}, the table in the pool ({@code in-catalogue}), another existing resource
  * that owns it ({@code in-owner}), another resource that claims it ({@code in-heir}), a terminating namespace
  * ({@code in-namespace}), the problems of its Secrets ({@code in-secrets}), the volumes and another Table of an earlier
- * pool ({@code in-volumes}, {@code in-neighbour}), and optionally a file with the pool's rejection of the declaration.
+ * pool ({@code in-volumes}, {@code in-neighbour}), the circumstances of a deletion ({@code in-undo-period},
+ * {@code in-abandoned}, {@code in-kept}), and optionally a file with the pool's rejection of the declaration.
  *
  * <p>Outputs: the definition, the declaration if it contains more ({@code declared}), the declared {@code sinks},
  * {@code autoscaling} and {@code migration}, a shorter {@code poll} interval, the plan or deletion plan, the status and
@@ -82,11 +85,17 @@ class TableGoldenTest {
         Map<String, Object> outputs = new TreeMap<>();
         outputs.put("definition", effective.definition());
         if (table.getMetadata().getDeletionTimestamp() != null) {
-            outputs.put(
-                    "deletion",
-                    Map.of(
-                            "decision",
-                            TableDeletion.of(observed, effective.definition()).toString()));
+            ObservedTableDeletion circumstances = new ObservedTableDeletion(
+                    files.undoPeriod(),
+                    files.optionalInput("abandoned", Boolean.class).orElse(false),
+                    files.optionalInput("kept", Boolean.class).orElse(false));
+            TableDeletion deletion = TableDeletion.of(observed, effective, circumstances);
+            if (deletion instanceof TableDeletion.Drain drain) {
+                outputs.put("status", TableStatusOf.draining(table, drain.state(), Optional.empty(), NOW));
+                drain.change().flatMap(TableDeclaration::streamSinks).ifPresent(sinks -> outputs.put("sinks", sinks));
+            } else {
+                outputs.put("deletion", Map.of("decision", deletion.toString()));
+            }
             files.check(outputs);
             return;
         }

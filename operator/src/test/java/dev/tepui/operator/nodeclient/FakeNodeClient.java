@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.BackupState;
+import dev.tepui.admin.KeptState;
 import dev.tepui.admin.MigrationState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.PoolMembers;
@@ -351,6 +352,31 @@ public final class FakeNodeClient implements NodeClient {
     private boolean fails(String call) {
         calls.add(call);
         return failCall.isPresent() && failCall.getAsInt() == calls.size();
+    }
+
+    @Override
+    public NodeResponse<Void> keep(PoolAccess pool, KeptState.Request request) {
+        return new NodeResponse.Conflict<>("this pool keeps nothing");
+    }
+
+    @Override
+    public NodeResponse<List<KeptState>> kept(PoolAccess pool) {
+        return new NodeResponse.Ok<>(List.of());
+    }
+
+    @Override
+    public NodeResponse<List<KeptState>> keptOfAllAccounts(PoolAccess pool) {
+        return kept(pool);
+    }
+
+    @Override
+    public NodeResponse<Void> undo(PoolAccess pool, String id, String resource) {
+        return new NodeResponse.NotFound<>();
+    }
+
+    @Override
+    public NodeResponse<Void> purge(PoolAccess pool, String id) {
+        return new NodeResponse.NotFound<>();
     }
 
     @Override

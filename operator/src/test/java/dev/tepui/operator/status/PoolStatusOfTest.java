@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -38,7 +39,7 @@ class PoolStatusOfTest {
 
         List<StoragePoolStatus> statuses = List.of(
                 PoolStatusOf.paused(pool, Instant.EPOCH),
-                PoolStatusOf.blocked(pool, "Tables remain.", Instant.EPOCH),
+                PoolStatusOf.blocked(pool, ConditionReason.TABLES_REMAIN, "Tables remain.", Instant.EPOCH),
                 PoolStatusOf.failed(pool, "The request timed out.", Instant.EPOCH));
 
         assertThat(statuses)

@@ -34,6 +34,14 @@ public enum ConditionReason {
     REPLICAS_SAID("ReplicasSaid"),
     /** The table cannot be deleted, because deletion protection is enabled. */
     DELETION_PROTECTED("DeletionProtected"),
+    /** The deletion is blocked, because the annotation {@code deletion-policy} has an unknown value. */
+    UNKNOWN_DELETION_POLICY("UnknownDeletionPolicy"),
+    /** The deletion waits, because the pool cannot keep the data for the undo period until it is upgraded. */
+    UNDO_UNAVAILABLE("UndoUnavailable"),
+    /** The deleted table no longer serves, and its stream sinks are delivering their last changes. */
+    DRAINING_SINKS("DrainingSinks"),
+    /** The resource would bring back a deleted table or backup, but the pool cannot return it. */
+    UNDO_BLOCKED("UndoBlocked"),
     /** Deletion is delayed, because another Table resource may adopt the table or is about to. */
     DELETION_PENDING("DeletionPending"),
     /** The pool cannot be deleted, because it still holds tables or cannot list them. */

@@ -52,12 +52,17 @@ final class FakeCluster implements AutoCloseable {
             opened(new FakePods(client));
             Map<String, String> environment = Map.of(
                     "KUBECONFIG",
-                            Files.writeString(work.resolve("kubeconfig"), server.kubeconfig())
-                                    .toString(),
-                    "TEPUI_POOL_REFRESH", scale.refresh().toString(),
-                    "TEPUI_TABLE_REFRESH", scale.refresh().toString(),
+                    Files.writeString(work.resolve("kubeconfig"), server.kubeconfig())
+                            .toString(),
+                    "TEPUI_POOL_REFRESH",
+                    scale.refresh().toString(),
+                    "TEPUI_TABLE_REFRESH",
+                    scale.refresh().toString(),
                     // Measure the cost of a deletion, not its wait for another resource.
-                    "TEPUI_TABLE_RENAMING", "0s");
+                    "TEPUI_TABLE_RENAMING",
+                    "0s",
+                    "TEPUI_UNDO_PERIOD",
+                    "0s");
             operator = opened(new OperatorRun(project, work, environment, network + ".255.1"));
             operator.start();
         } catch (IOException | RuntimeException e) {

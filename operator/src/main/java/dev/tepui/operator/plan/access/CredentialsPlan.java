@@ -1,8 +1,11 @@
 package dev.tepui.operator.plan.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.SecretReference;
@@ -62,6 +65,17 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
         }
     }
 
+    /** @param settings the Secret that the members mount now */
+    public static CredentialsPlan of(
+            ObservedCredentials own, Map<String, ObservedCredentials> tenants, Optional<Secret> settings) {
+        JsonNode previous = settings.map(AccessSecret::credentialsIn).orElse(MissingNode.getInstance());
+        CredentialsPlan plan = of(own).withTenants(tenants).withDraining(own, Optional.empty(), previous);
+        for (Map.Entry<String, ObservedCredentials> tenant : tenants.entrySet()) {
+            plan = plan.withDraining(tenant.getValue(), Optional.of(tenant.getKey()), previous);
+        }
+        return plan;
+    }
+
     /** If the file cannot hold all Secrets, the largest are omitted, so that a CA bundle never displaces a token. */
     public static CredentialsPlan of(ObservedCredentials observed) {
         Map<String, Set<SecretReference>> byName = observed.references()
@@ -114,8 +128,7 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
         entries.sort(Comparator.comparing(tenantBytesWithEntry::get));
         List<SecretProblem> allProblems = new ArrayList<>(problems);
         Map<String, ObjectNode> all = new TreeMap<>(copied);
-        long bytes =
-                file().map(text -> text.getBytes(StandardCharsets.UTF_8).length).orElse(EMPTY_FILE_BYTES);
+        long bytes = bytes();
         for (Entry entry : entries) {
             bytes += entry.bytes();
             if (bytes <= FILE_MAX_BYTES) {
@@ -125,6 +138,37 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
             }
         }
         return new CredentialsPlan(all, allProblems);
+    }
+
+    /**
+     * Keeps the copies of missing Secrets that only terminating Tables reference. A Secret is often deleted together
+     * with its Table, whose sinks need it to drain.
+     *
+     * @param account the tenant's account; empty for the pool's own namespace
+     * @param previous the members' present credentials by their stored names
+     */
+    private CredentialsPlan withDraining(ObservedCredentials observed, Optional<String> account, JsonNode previous) {
+        Map<Boolean, Set<String>> byTermination = observed.tables().stream()
+                .collect(Collectors.partitioningBy(
+                        table -> table.getMetadata().getDeletionTimestamp() != null,
+                        Collectors.flatMapping(
+                                table -> SecretReference.of(table).stream().map(SecretReference::secret),
+                                Collectors.toSet())));
+        Map<String, ObjectNode> all = new TreeMap<>(copied);
+        for (String name : byTermination.get(true)) {
+            String stored = account.map(id -> Tenancy.qualify(id, name)).orElse(name);
+            if (!observed.secrets().containsKey(name)
+                    && !byTermination.get(false).contains(name)
+                    && previous.get(stored) instanceof ObjectNode values) {
+                all.put(stored, values);
+            }
+        }
+        CredentialsPlan extended = new CredentialsPlan(all, problems);
+        return all.size() > copied.size() && extended.bytes() <= FILE_MAX_BYTES ? extended : this;
+    }
+
+    private int bytes() {
+        return file().map(text -> text.getBytes(StandardCharsets.UTF_8).length).orElse(EMPTY_FILE_BYTES);
     }
 
     /** The Secrets of a tenant for which {@link #withTenants} had no room, by their local names. */

@@ -26,12 +26,15 @@ public final class TenantPlan {
     private static final long FIRST_ACCOUNT = 100_000_000_000L;
 
     private final ObservedTenants observed;
+    private final List<String> withKeptData;
     private final Map<String, Holding> before = new TreeMap<>();
     private final Map<String, TenantEntry> after = new TreeMap<>();
     private final List<PoolTenantStatus> decisions = new ArrayList<>();
 
-    public TenantPlan(ObservedTenants observed, List<Holding> accounts) {
+    /** @param withKeptData the accounts that have kept tables or backups, newest first */
+    public TenantPlan(ObservedTenants observed, List<Holding> accounts, List<String> withKeptData) {
         this.observed = observed;
+        this.withKeptData = withKeptData;
         for (Holding holding : accounts) {
             before.put(holding.tenant().account(), holding);
             after.put(holding.tenant().account(), withoutAccess(holding.tenant()));
@@ -109,13 +112,21 @@ public final class TenantPlan {
             return activate(identity, own.orElseGet(recovered::getFirst).account(), null);
         }
         return namesakes.stream().allMatch(entry -> tables(entry) == 0)
-                ? activate(identity, newAccount(identity.getUid()), null)
+                ? activate(identity, accountToUndo(namesakes).orElseGet(() -> newAccount(identity.getUid())), null)
                 : withoutAccount(
                         identity,
                         PoolTenantStatus.State.Held,
                         "The pool has kept data of an earlier namespace with this name. Its owner must set"
                                 + " an accountID in spec.sharing.tenants: that of the earlier account to return"
                                 + " the data, or an unused one to start empty.");
+    }
+
+    /** A namespace that is recreated within the undo period needs its account to bring its data back. */
+    private Optional<String> accountToUndo(List<TenantEntry> namesakes) {
+        return withKeptData.stream()
+                .filter(account ->
+                        namesakes.stream().anyMatch(entry -> entry.account().equals(account)))
+                .findFirst();
     }
 
     private PoolTenantStatus assign(ObjectMeta namespace, String chosen, Optional<TenantEntry> own) {

@@ -5,8 +5,8 @@ import dev.tepui.crd.v1alpha1.BackupRetention;
 import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.BackupResource;
-import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
+import dev.tepui.operator.naming.DeletionPolicy;
 import dev.tepui.operator.observe.ObservedSchedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,7 +121,7 @@ public record SchedulePlan(
         }
         List<Backup> available = observed.backups().reversed().stream()
                 .filter(SchedulePlan::isAvailable)
-                .filter(backup -> !Annotations.retains(backup.getMetadata().getAnnotations()))
+                .filter(backup -> DeletionPolicy.of(backup).allowsDeletion())
                 .toList();
         String verified = Boolean.TRUE.equals(observed.schedule().getSpec().getVerify())
                 ? observed.previousStatus().getLastVerifiedBackup()

@@ -2,11 +2,14 @@ package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.DeletionPolicy;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides whether the deletion of a pool may proceed. Its volumes are always kept. This check protects availability:
@@ -17,12 +20,20 @@ public sealed interface PoolDeletion {
     record Go() implements PoolDeletion {}
 
     /** The deletion is blocked. The message gives the reason and the remedy. */
-    record Blocked(String message) implements PoolDeletion {}
+    record Blocked(ConditionReason reason, String message) implements PoolDeletion {
+        public Blocked(String message) {
+            this(ConditionReason.TABLES_REMAIN, message);
+        }
+    }
 
     static PoolDeletion decide(ObservedPoolDeletion observed) {
         if (observed.cascading()) {
             // Nothing can keep the pods, and the deletion of a namespace or CRD leaves at most the volumes.
             return new Go();
+        }
+        Optional<String> problem = DeletionPolicy.problem(observed.pool());
+        if (problem.isPresent()) {
+            return new Blocked(ConditionReason.UNKNOWN_DELETION_POLICY, problem.get());
         }
         if (!observed.tableResources().isEmpty()) {
             return new Blocked("Tables use this pool: " + NameList.of(observed.tableResources())

@@ -93,7 +93,8 @@ public record VolumeSizePlan(
     private static boolean isFull(NodeStatus.Disk disk, int percent) {
         return disk != null
                 && disk.totalBytes() > 0
-                && (disk.totalBytes() - disk.freeBytes()) / (double) disk.totalBytes() * 100 >= percent;
+                && (disk.totalBytes() - disk.freeBytes() - disk.keptBytes()) / (double) disk.totalBytes() * 100
+                        >= percent;
     }
 
     private static Quantity next(Quantity size, PoolStorageGrowth growth) {

@@ -2,14 +2,23 @@ package dev.tepui.operator.plan.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.KeptState;
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.definition.EffectiveDefinition;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
+import dev.tepui.operator.desired.DeletionNote;
+import dev.tepui.operator.desired.VerificationTable;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.DeletionPolicy;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.observe.ObservedTableDeletion;
 import java.util.Optional;
 
 /** The plan for a Table resource that is being deleted. */
@@ -34,17 +43,25 @@ public sealed interface TableDeletion {
      * @param unprotect the definition to declare first if, contrary to the spec, the pool still protects the table or
      *     waits for a backup of its last recovery point
      * @param discardsWrites whether writes that other regions have not received may be lost
+     * @param keep the request that lets the pool keep the table; empty to delete it permanently
      */
     record Delete(
             PoolAccess access,
             String tableName,
             String resource,
             Optional<ObjectNode> unprotect,
-            boolean discardsWrites)
+            boolean discardsWrites,
+            Optional<KeptState.Request> keep)
             implements TableDeletion {}
 
-    /** @param definition the definition from the spec */
-    static TableDeletion of(ObservedTable observed, ObjectNode definition) {
+    /**
+     * Wait until the sinks of the deleted table have delivered its changes.
+     *
+     * @param change the declaration that removes or changes sinks; empty if they match the spec
+     */
+    record Drain(PoolAccess access, TableState state, Optional<TableDeclaration> change) implements TableDeletion {}
+
+    static TableDeletion of(ObservedTable observed, EffectiveDefinition effective, ObservedTableDeletion deletion) {
         if (observed.cascading()) {
             // The data stays, so deletion protection does not apply. The members may be stopping, and waiting for them
             // would block the deletion of the namespace or CRD forever.
@@ -63,12 +80,18 @@ public sealed interface TableDeletion {
                 && state.filter(found -> !found.isDeleting()).isPresent()) {
             return waitForAdoption(observed.tableName(), heir.get());
         }
+        Optional<String> problem = DeletionPolicy.problem(observed.table());
+        if (problem.isPresent()) {
+            return new Blocked(ConditionReason.UNKNOWN_DELETION_POLICY, problem.get());
+        }
         if (Boolean.TRUE.equals(observed.table().getSpec().getDeletionProtectionEnabled())) {
             return deletionProtected();
         }
         if (retains) {
-            return new Retain(
-                    "The table " + observed.tableName() + " remains in the pool because deletion-policy is retain.");
+            return state.filter(TableState::isDeleting).isPresent()
+                    ? new Gone()
+                    : new Retain("The table " + observed.tableName()
+                            + " remains in the pool because deletion-policy is retain.");
         }
         if (observed.pool().isEmpty()) {
             return new Gone();
@@ -81,7 +104,7 @@ public sealed interface TableDeletion {
         }
         return switch (observed.inPool().get()) {
             case NodeResponse.NotFound<TableState> none -> new Gone();
-            case NodeResponse.Ok<TableState> ok -> fromState(observed, definition, ok.value());
+            case NodeResponse.Ok<TableState> ok -> fromState(observed, effective, ok.value(), deletion);
             case NodeResponse.Unreachable<TableState> unreachable -> unreachable(observed);
             case NodeResponse.Conflict<TableState> conflict -> new Gone();
             case NodeResponse.Invalid<TableState> invalid -> new Gone();
@@ -101,9 +124,14 @@ public sealed interface TableDeletion {
                         + " table, annotate the resource with tepui.dev/deletion-policy: retain.");
     }
 
-    private static TableDeletion fromState(ObservedTable observed, ObjectNode definition, TableState state) {
+    private static TableDeletion fromState(
+            ObservedTable observed, EffectiveDefinition effective, TableState state, ObservedTableDeletion deletion) {
+        ObjectNode definition = effective.definition();
+        boolean supportsUndo = observed.pool().filter(Member::supportUndo).isPresent();
         if (state.isDeleting()) {
-            return whileDeleting(observed, definition, state);
+            return supportsUndo && !state.streamSinks().isEmpty()
+                    ? SinkDraining.of(observed, effective, state, deletion)
+                    : whileDeleting(observed, definition, state);
         }
         boolean protectedInPool = state.definition() != null
                 && state.definition().path(PROTECTION).asBoolean();
@@ -114,19 +142,45 @@ public sealed interface TableDeletion {
         if (observed.conflicts().renamePossible() && !Annotations.isDeletedBySdk(observed.table())) {
             return new Wait(
                     ConditionReason.DELETION_PENDING,
-                    "The table and its items will be deleted in a few seconds, unless another Table resource with this"
-                            + " tableName is created first and adopts it.");
+                    "The table stops serving in a few seconds, unless another Table resource with this tableName is"
+                            + " created first and adopts it.");
+        }
+        boolean keeps = state.isActive() && deletion.undoPeriod().isPositive() && isUndoable(observed.table());
+        if (keeps && !supportsUndo) {
+            return new Blocked(ConditionReason.UNDO_UNAVAILABLE, undoUnavailable(observed.poolNames()));
         }
         Optional<TableDeletion> obstacle = OtherRegions.obstacleToDeletion(observed, state);
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
+        boolean discardsWrites = Annotations.discardsUnreplicatedWrites(observed.table());
+        KeptState.Request request = new KeptState.Request(
+                KeptState.Kind.TABLE,
+                observed.tableName(),
+                observed.uid(),
+                deletion.undoPeriod().toSeconds(),
+                DeletionNote.of(observed.table()).text(),
+                discardsWrites);
         return new Delete(
                 observed.access().orElseThrow(),
                 observed.tableName(),
                 observed.uid(),
                 protectedInPool ? Optional.of(TablePlan.definition(observed, definition)) : Optional.empty(),
-                Annotations.discardsUnreplicatedWrites(observed.table()));
+                discardsWrites,
+                keeps ? Optional.of(request) : Optional.empty());
+    }
+
+    private static boolean isUndoable(Table table) {
+        return DeletionPolicy.of(table) == DeletionPolicy.DEFAULT
+                && !Annotations.isDeletedBySdk(table)
+                && !VerificationTable.isOfAnySchedule(table);
+    }
+
+    /** Why the deletion of a Table or Backup waits in a pool of an earlier version. */
+    static String undoUnavailable(PoolNames pool) {
+        return "The deletion waits until all members of the pool " + pool.name() + " run a release that can undo it."
+                + " To delete the data permanently now, annotate this resource with "
+                + Annotations.OWN_DELETION_POLICY + "=delete.";
     }
 
     /** A table with point-in-time recovery is deleted once its last recovery point is in the object store. */
@@ -142,7 +196,8 @@ public sealed interface TableDeletion {
                     observed.tableName(),
                     observed.uid(),
                     Optional.of(OtherRegions.supportedDefinition(observed, definition)),
-                    false);
+                    false,
+                    Optional.empty());
         }
         return new Wait(
                 ConditionReason.DELETING,

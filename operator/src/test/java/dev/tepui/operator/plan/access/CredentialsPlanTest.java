@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.certificate.TlsSecretData;
+import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.observe.ObservedCredentials;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -91,6 +93,27 @@ class CredentialsPlanTest {
         orders.getStatus().setMigration(null);
 
         assertThat(CredentialsPlan.of(observed(List.of(orders), source)).file()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheCopyOfADeletedSecretOnlyWhileItsTableDrains() {
+        Table orders = table("orders", sink("hook"));
+        ObservedCredentials before = observed(List.of(orders), labelled("hook", "token", "t0k3n"));
+        String file = CredentialsPlan.of(before, Map.of("111", before), Optional.empty())
+                .file()
+                .orElseThrow();
+        Optional<Secret> mounted = Optional.of(AccessSecret.withCredentials(new Secret(), file));
+        ObservedCredentials after = observed(List.of(orders));
+        assertThat(CredentialsPlan.of(after, Map.of("111", after), mounted).file())
+                .isEmpty();
+
+        orders.getMetadata().setDeletionTimestamp("2026-11-23T11:59:00Z");
+
+        assertThat(CredentialsPlan.of(after, Map.of("111", after), mounted).file())
+                .contains(file);
+        assertThat(CredentialsPlan.of(observed(List.of()), Map.of("222", after), mounted)
+                        .file())
+                .isEmpty();
     }
 
     @Test

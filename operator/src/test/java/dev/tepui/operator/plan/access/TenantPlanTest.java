@@ -60,9 +60,15 @@ class TenantPlanTest {
     }
 
     private TenantPlan plan(String sharing, Holding... accounts) {
+        return plan(sharing, List.of(), accounts);
+    }
+
+    private TenantPlan plan(String sharing, List<String> withKeptData, Holding... accounts) {
         var request = new ObservedTenants.Request(List.of(), Set.of(), Set.of());
         return new TenantPlan(
-                new ObservedTenants(pool(sharing), false, namespaces, Map.of("shop", request)), List.of(accounts));
+                new ObservedTenants(pool(sharing), false, namespaces, Map.of("shop", request)),
+                List.of(accounts),
+                withKeptData);
     }
 
     private static List<String> states(TenantPlan plan) {
@@ -80,6 +86,22 @@ class TenantPlanTest {
         assertThat(plan(ALL).changes()).isEqualTo(first.changes());
         assertThat(plan(ALL, new Holding(first.changes().getFirst(), 1, false)).changes())
                 .isEmpty();
+    }
+
+    @Test
+    void shouldReturnAnAccountWithKeptDataOnlyToANamespaceOfTheSameName() {
+        List<String> kept = List.of(OLD);
+
+        assertThat(states(plan(ALL, kept, holding("shop", "deleted", State.RETIRED, 0))))
+                .containsExactly("shop Active old");
+        assertThat(states(plan(ALL, kept, holding("shop", "deleted", State.ACTIVE, 0))))
+                .containsExactly("shop Active old");
+        assertThat(states(plan(ALL, kept, holding("web", "deleted", State.RETIRED, 0))))
+                .containsExactly("shop Active");
+        assertThat(states(plan(ALL, kept, holding("shop", "deleted", State.RETIRED, 1))))
+                .contains("shop Held");
+        assertThat(states(plan("null", kept, holding("shop", "deleted", State.RETIRED, 0))))
+                .containsExactly("shop Denied");
     }
 
     @Test

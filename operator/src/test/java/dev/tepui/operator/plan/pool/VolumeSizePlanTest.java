@@ -51,7 +51,10 @@ class VolumeSizePlanTest {
 
     /** Adds a member's report of its volume usage. Null omits the usage, as an older release does. */
     private void reports(String member, Integer usedPercent) {
-        NodeStatus.Disk disk = usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0);
+        reportsDisk(member, usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0));
+    }
+
+    private void reportsDisk(String member, NodeStatus.Disk disk) {
         responses.put(
                 member,
                 new NodeResponse.Ok<>(new NodeStatus(
@@ -85,6 +88,16 @@ class VolumeSizePlanTest {
                         .toList());
 
         assertThat(decide("20Gi", null).waitsFor()).contains("about ControllerResizeError");
+    }
+
+    @Test
+    void shouldNotGrowForKeptTables() {
+        has("a", "10Gi", "10Gi");
+        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 60));
+        assertThat(decide("10Gi", TO_14).expand()).isEmpty();
+
+        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 1));
+        assertThat(decide("10Gi", TO_14).expand()).hasSize(1);
     }
 
     @Test

@@ -1,0 +1,52 @@
+package dev.tepui.operator.plan.table;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.TableState;
+import dev.tepui.crd.definition.EffectiveDefinition;
+import dev.tepui.operator.nodeclient.TableDeclaration;
+import dev.tepui.operator.nodeclient.TableOwner;
+import dev.tepui.operator.observe.ObservedTable;
+import dev.tepui.operator.observe.ObservedTableDeletion;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides about the sinks of a deleted table, which the pool drains before it removes or keeps the table. */
+final class SinkDraining {
+    private SinkDraining() {}
+
+    static TableDeletion of(
+            ObservedTable observed, EffectiveDefinition effective, TableState state, ObservedTableDeletion deletion) {
+        List<String> lost = state.streamSinks().stream()
+                .filter(sink -> deletion.isAbandoned() && mayHaveLostReceiver(sink))
+                .map(TableState.Sink::name)
+                .toList();
+        if (!lost.isEmpty() && deletion.isKept()) {
+            // The changes stay with the kept table, and are delivered if the namespace returns.
+            return new TableDeletion.Gone();
+        }
+        List<ObjectNode> present =
+                state.streamSinks().stream().map(TableState.Sink::definition).toList();
+        ArrayNode wanted = effective
+                .streamSinks()
+                .map(sinks -> SupportedSinks.of(observed, sinks, state.streamSinks()))
+                .orElseGet(() -> JsonNodeFactory.instance.arrayNode().addAll(present))
+                .removeIf(sink -> lost.contains(sink.path("name").asText()));
+        Optional<TableDeclaration> change = wanted.valueStream().toList().containsAll(present)
+                ? Optional.empty()
+                : Optional.of(new TableDeclaration(
+                        observed.tableName(),
+                        TableOwner.of(observed.uid()),
+                        state.definition(),
+                        Optional.of(wanted),
+                        Optional.empty(),
+                        Optional.empty()));
+        return new TableDeletion.Drain(observed.access().orElseThrow(), state, change);
+    }
+
+    /** A function runs in the Table's namespace, and its absence is not a failure. */
+    private static boolean mayHaveLostReceiver(TableState.Sink sink) {
+        return sink.lastFailure() != null || sink.definition().has("function");
+    }
+}

@@ -1,0 +1,15 @@
+name: orders
+id: b5a3c9d2
+status: ACTIVE
+resource: table-uid
+definition:
+  TableName: orders
+  AttributeDefinitions: [{AttributeName: customer, AttributeType: S}]
+  KeySchema: [{AttributeName: customer, KeyType: HASH}]
+  BillingMode: PAY_PER_REQUEST
+  TableClass: STANDARD
+  DeletionProtectionEnabled: true
+arn: arn:aws:dynamodb:us-east-1:000000000000:table/orders
+createdAt: 1764000000.125
+itemCount: 3
+sizeBytes: 4096
