@@ -47,7 +47,7 @@
     <coverage.agent/>
     <!-- Modules that a release leaves out of its Maven repository set this to true. -->
     <unpublished>false</unpublished>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Reproducible archives: every build of a commit gives the same bytes. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -155,8 +155,8 @@
             <parameters>true</parameters>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <!-- "processing" and "classfile" report on annotations of libraries, not on our code. -->
-              <arg>-Xlint:all,-processing,-classfile,-serial,-this-escape</arg>
+              <!-- "processing" and "classfile" report on annotations of libraries, not on our code. "incubating" reports the Vector API. -->
+              <arg>-Xlint:all,-processing,-classfile,-incubating,-serial,-this-escape</arg>
               <!-- Without the optimizing compiler, as in the operator and the tests, invokedynamic concatenates slowly. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -227,11 +227,12 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[21,)</version>
-                  <message>Tepui needs JDK 21 or newer, and 25 is recommended. Set JAVA_HOME, or use make, which finds a JDK automatically.</message>
+                  <version>[25,)</version>
+                  <message>Tepui needs JDK 25 or newer. Set JAVA_HOME, or use make, which finds a JDK automatically.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
+                  <message>Tepui needs Maven 3.10 or newer. Use make or ./mvnw, which download it.</message>
                 </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>

@@ -12,7 +12,6 @@
   <name>Tepui: local cluster, end-to-end tests, benchmarks</name>
 
   <properties>
-    <vector.instructions>dev/tepui/e2e/bench/system/FloatLoop.java</vector.instructions>
     <!-- Some tests run storage nodes in their own JVM, which needs the vector module. -->
     <test.jvm.options>--add-modules=jdk.incubator.vector -XX:TieredStopAtLevel=1</test.jvm.options>
   </properties>
@@ -471,33 +470,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <excludes>
-                <exclude>${vector.instructions}</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- javac always warns about the incubator module, and JDK 21 has no -Xlint option to disable that. -->
-            <id>vector-instructions</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>${vector.instructions}</include>
-              </includes>
-              <compilerArgs combine.self="override">
-                <arg>--add-modules=jdk.incubator.vector</arg>
-                <arg>-nowarn</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <arg>--add-modules=jdk.incubator.vector</arg>
+          </compilerArgs>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -13,6 +13,7 @@
   <description>Runs a DynamoDB-compatible server for JUnit 5 tests</description>
 
   <properties>
+    <!-- The extension runs in the JVM of an application's tests. Only the server, a separate process, needs Java 25. -->
     <maven.compiler.release>17</maven.compiler.release>
   </properties>
 

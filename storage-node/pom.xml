@@ -12,7 +12,6 @@
   <name>Tepui: storage node</name>
 
   <properties>
-    <vector.instructions>dev/tepui/storage/group/vector/SimdKernel.java</vector.instructions>
     <!-- Vector search is very slow without the optimizing compiler. -->
     <test.jvm.options>--add-modules=jdk.incubator.vector</test.jvm.options>
     <!-- The simulation schedules virtual threads itself, and abandons those of killed members. -->
@@ -518,13 +517,15 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <arg>--add-modules=jdk.incubator.vector</arg>
+          </compilerArgs>
+        </configuration>
         <executions>
           <execution>
             <id>default-compile</id>
             <configuration>
-              <excludes>
-                <exclude>${vector.instructions}</exclude>
-              </excludes>
               <!-- RecordBuilder writes the methods that copy a record with one component changed. -->
               <proc>full</proc>
               <annotationProcessorPaths combine.children="append">
@@ -534,25 +535,6 @@
                   <version>${record-builder.version}</version>
                 </path>
               </annotationProcessorPaths>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- javac always warns about the incubator module, and JDK 21 has no -Xlint option to disable that. -->
-            <id>vector-instructions</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>${vector.instructions}</include>
-              </includes>
-              <!-- Each execution empties its directory, and Javadoc needs the sources that the first one generates. -->
-              <generatedSourcesDirectory>${project.build.directory}/generated-sources/none</generatedSourcesDirectory>
-              <compilerArgs combine.self="override">
-                <arg>--add-modules=jdk.incubator.vector</arg>
-                <arg>-nowarn</arg>
-              </compilerArgs>
             </configuration>
           </execution>
           <execution>

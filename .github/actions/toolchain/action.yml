@@ -25,7 +25,7 @@ runs:
     - if: inputs.test-tools == 'true'
       uses: actions/setup-node@v5
       with:
-        node-version: "22"
+        node-version: "26"
     - if: inputs.test-tools == 'true'
       uses: mamba-org/setup-micromamba@v2
       with:

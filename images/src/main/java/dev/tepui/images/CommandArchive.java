@@ -34,7 +34,7 @@ record CommandArchive(Checkout checkout, Path work, Path target) {
      */
     record Built(Path file, String version, boolean hasRuntime, List<Path> libraries, Path billOfMaterials) {}
 
-    /** Builds the archive that runs on an installed Java 21 or newer. */
+    /** Builds the archive that runs on an installed Java 25 or newer. */
     Built portable() throws IOException {
         List<Path> libraries = checkout.jars("cli/target/lib");
         return pack(stage("portable", libraries), libraries, false);

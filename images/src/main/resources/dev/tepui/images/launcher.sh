@@ -25,14 +25,14 @@ if [ -d "$home/runtime" ]; then
   java=$home/runtime/bin/java
 else
   java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-  command -v "$java" >/dev/null || fail "$java was not found. Install Java 21 or newer, or set JAVA_HOME."
+  command -v "$java" >/dev/null || fail "$java was not found. Install Java 25 or newer, or set JAVA_HOME."
   # The release file saves starting a JVM, but only JAVA_HOME locates it.
   if [ -n "${JAVA_HOME:-}" ] && [ -r "$JAVA_HOME/release" ]; then
     release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$JAVA_HOME/release")
   else
     release=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')
   fi
-  [ "${release:-0}" -ge 21 ] || fail "$java is not Java 21 or newer. Install a newer one, or set JAVA_HOME."
+  [ "${release:-0}" -ge 25 ] || fail "$java is not Java 25 or newer. Install a newer one, or set JAVA_HOME."
 fi
 
 command=${1:-}

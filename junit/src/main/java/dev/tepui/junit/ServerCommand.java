@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Builds the command line of the server. */
 final class ServerCommand {
-    private static final int MINIMUM_JAVA_VERSION = 21;
+    private static final int MINIMUM_JAVA_VERSION = 25;
     private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(?:1\\.)?(\\d+)");
 
     private ServerCommand() {}

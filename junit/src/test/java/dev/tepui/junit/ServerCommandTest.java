@@ -40,11 +40,11 @@ class ServerCommandTest {
     }
 
     @Test
-    void shouldExplainThatJava17IsTooOld(@TempDir Path home) throws IOException {
-        Files.writeString(home.resolve("release"), "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"17.0.15\"\n");
+    void shouldExplainThatJava21IsTooOld(@TempDir Path home) throws IOException {
+        Files.writeString(home.resolve("release"), "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"21.0.9\"\n");
 
         assertThatThrownBy(() -> ServerCommand.tepui(variable("TEPUI_JAVA_HOME", home)))
-                .hasMessageContainingAll("cannot run on Java 17", "JDK 21 or newer", "TEPUI_JAVA_HOME");
+                .hasMessageContainingAll("cannot run on Java 21", "JDK 25 or newer", "TEPUI_JAVA_HOME");
     }
 
     @Test

@@ -12,16 +12,12 @@ import java.util.List;
 
 /** Creates the AOT cache of the storage node, as the build of its image does. */
 final class AotCache {
-    private static final int FIRST_JDK = 25;
     private static final Duration TRAINED_WITHIN = Duration.ofMinutes(5);
 
     private AotCache() {}
 
-    /** Runs the training for about a minute and returns the JVM options that use its cache; none on an older JDK. */
+    /** Runs the training for about a minute and returns the JVM options that use its cache. */
     static List<String> train(ProjectFiles project, Path work) {
-        if (Runtime.version().feature() < FIRST_JDK) {
-            return List.of();
-        }
         try {
             Files.createDirectories(work);
         } catch (IOException e) {

@@ -16,6 +16,7 @@ public final class RocksLibrary {
      * Loads the library from {@code java.library.path}, or else from a temporary copy that is deleted at once. RocksDB
      * itself leaves its copy behind when the JVM halts or is killed.
      */
+    @SuppressWarnings("restricted") // jvm.options enables native access.
     public static void loadWithoutLeftovers() {
         try {
             System.loadLibrary(Environment.getJniLibraryName("rocksdb"));

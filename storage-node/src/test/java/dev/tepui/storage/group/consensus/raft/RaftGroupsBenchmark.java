@@ -180,7 +180,7 @@ public final class RaftGroupsBenchmark {
                     "-XX:+UseSerialGC",
                     "-Dlog=WARN",
                     "--enable-native-access=ALL-UNNAMED",
-                    "-Dsun.misc.unsafe.memory.access=allow",
+                    "--sun-misc-unsafe-memory-access=allow",
                     "-cp",
                     System.getProperty("java.class.path"),
                     RaftGroupsBenchmark.class.getName(),
