@@ -10,6 +10,8 @@ import dev.tepui.storage.background.archiving.ArchiveWork;
 import dev.tepui.storage.background.archiving.PooledArchiveThreads;
 import dev.tepui.storage.background.archiving.ShutdownArchiver;
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
+import dev.tepui.storage.background.deletion.KeptExpiry;
+import dev.tepui.storage.background.deletion.KeptTableEvictor;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
@@ -54,6 +56,7 @@ import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.catalogue.DeletedTableStep;
 import dev.tepui.storage.pool.catalogue.FinalBackupStep;
 import dev.tepui.storage.pool.catalogue.GenerationSealStep;
 import dev.tepui.storage.pool.catalogue.IndexCompletionStep;
@@ -61,7 +64,9 @@ import dev.tepui.storage.pool.catalogue.ReplacedTableReleaseStep;
 import dev.tepui.storage.pool.catalogue.RestoreSwitchStep;
 import dev.tepui.storage.pool.catalogue.ScalableTargets;
 import dev.tepui.storage.pool.catalogue.StreamExpiryStep;
+import dev.tepui.storage.pool.catalogue.TableDrainStep;
 import dev.tepui.storage.pool.catalogue.TableRemovalStep;
+import dev.tepui.storage.pool.catalogue.TableReopenStep;
 import dev.tepui.storage.pool.catalogue.TableStep;
 import dev.tepui.storage.pool.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.catalogue.Tables;
@@ -148,6 +153,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final PoolVersionUpgrader versionUpgrader;
     private final ReplicaComparisons comparisons;
     private final CrashGuard crashGuard;
+    private final KeptTableEvictor evictor;
     private final ArchiveWork archiveWork;
     private final ShutdownArchiver finalArchiving;
     private final BackgroundRunner runner;
@@ -215,6 +221,8 @@ public final class BackgroundWork implements AutoCloseable {
         add(tableScaling(pool, runner));
         add(new VectorLoader(pool.vectors(), runner));
         add(new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner));
+        add(new KeptExpiry(pool, runner));
+        evictor = add(new KeptTableEvictor(pool, parts.storage().store(), runner));
         add(new CompactionPacer(
                 parts.storage().compactions(), parts.storage().syncs(), pool.resourcePressure()::disk, runner));
         JobScheduler.Parts jobParts = jobParts(parts);
@@ -247,22 +255,21 @@ public final class BackgroundWork implements AutoCloseable {
         Supplier<Catalogue> catalogue = pool.tables()::current;
         FinalBackupStep finalBackups = new FinalBackupStep(groups, pool::poolId, pool.clock());
         GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock(), parts.runner());
+        boolean hasObjectStore = parts.objectStores().ofPool() != null;
         return List.of(
                 sealing,
+                new TableReopenStep(groups),
                 new TableRemovalStep(groups, catalogue, finalBackups),
                 new ConsumerPropagationStep(groups),
+                new TableDrainStep(catalogue, sealing),
                 new RestoreSwitchStep(groups, catalogue, sealing),
                 new IndexCompletionStep(groups),
                 new TimeToLivePropagationStep(groups),
                 new VersionCleanupStep(groups),
                 new MigrationStep(groups),
                 new StreamExpiryStep(groups, pool.clock(), streamRetentionMillis),
-                new ReplacedTableReleaseStep(
-                        groups,
-                        catalogue,
-                        finalBackups,
-                        pool.clock(),
-                        parts.objectStores().ofPool() != null));
+                new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
+                new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore));
     }
 
     private static MigrationWork.Parts migrationParts(
@@ -342,6 +349,10 @@ public final class BackgroundWork implements AutoCloseable {
     }
 
     private List<ChangeConsumer> consumers(Parts parts, Table table) {
+        if (table.status() == Table.Status.DELETING) {
+            return Stream.concat(parts.sinks().of(table).stream(), regions.consumers(table).stream())
+                    .toList();
+        }
         return Stream.of(
                         IndexConsumer.of(
                                 parts.pool().groups(),
@@ -399,6 +410,11 @@ public final class BackgroundWork implements AutoCloseable {
     /** The step of the shutdown that archives the last writes. */
     public ShutdownArchiver finalArchiving() {
         return finalArchiving;
+    }
+
+    /** Returns the disk space on this member that eviction can free. */
+    public long keptBytes() {
+        return evictor.keptBytes();
     }
 
     /** Returns the comparison of replicas. */

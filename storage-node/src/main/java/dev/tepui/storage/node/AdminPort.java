@@ -6,6 +6,7 @@ import dev.tepui.storage.node.admin.AdminToken;
 import dev.tepui.storage.node.admin.BackupAdmin;
 import dev.tepui.storage.node.admin.DifferenceAdmin;
 import dev.tepui.storage.node.admin.FenceAdmin;
+import dev.tepui.storage.node.admin.KeptAdmin;
 import dev.tepui.storage.node.admin.MemberAdmin;
 import dev.tepui.storage.node.admin.PlacementAdmin;
 import dev.tepui.storage.node.admin.RecoveryAdmin;
@@ -70,6 +71,7 @@ final class AdminPort {
                 pool::isVectorBackfillPaused,
                 scheduler));
         fences.register(routes);
+        new KeptAdmin(tables, groups, states, pool.clock(), fences).register(routes);
         new TenantAdmin(tables, groups, backups.hasObjectStore()).register(routes, fences);
         new TakeoverAdmin(new TableHoldGate(tables, groups, backups.hasObjectStore()), configuration.region())
                 .register(routes, fences);

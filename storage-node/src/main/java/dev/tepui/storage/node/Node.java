@@ -147,7 +147,6 @@ public final class Node implements AutoCloseable {
             runner = new BackgroundRunner(scheduler, pool.router().admission().budget());
             regions = network.connectToRegions(scheduler, pool.clock());
             SinkWiring sinks = closing.add(new SinkWiring(configuration, pool, runner, credentials));
-            load = new LoadMeter(loadSources(cpus), scheduler);
             ObjectStores plain = network.openObjectStores();
             objectStores = closing.add(encryption.protect(plain, pool.membership()::poolId));
             storeCheck = new ObjectStoreProbe(
@@ -161,6 +160,7 @@ public final class Node implements AutoCloseable {
                     workParts(directory, sinks, provisioning, model),
                     workLimits(),
                     source -> network.openSource(source, credentials, pool.clock()::timestampMillis));
+            load = new LoadMeter(loadSources(cpus), scheduler);
             pool.locals().onChanges(work.deliveries()::changed);
             integrity = integrity(directory);
             listenForMembers();
@@ -306,7 +306,8 @@ public final class Node implements AutoCloseable {
 
     private void addStatusSections(StatusReport status) {
         status.add(StatusSections.poolVersion(work.versionUpgrader()::state));
-        status.add(StatusSections.disk(pool.resourcePressure()::disk, engines.consensus()::diskHealth));
+        status.add(
+                StatusSections.disk(pool.resourcePressure()::disk, engines.consensus()::diskHealth, work::keptBytes));
         status.add(report -> engines.indexMemory().ifPresent(memory -> report.put("indexMemory", memory)));
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
@@ -361,7 +362,8 @@ public final class Node implements AutoCloseable {
                 counters.tables()::allWriteUnits,
                 () -> pool.router().rejected() + ports.rejected(),
                 pool.resourcePressure()::disk,
-                engines.store()::diskBytes);
+                engines.store()::diskBytes,
+                work::keptBytes);
     }
 
     private ObjectStoreProbe.State objectStore() {

@@ -92,7 +92,8 @@ public final class LocalVectors {
 
     private static List<IndexSchema> schemasOf(Catalogue catalogue) {
         return catalogue.allTables().stream()
-                .filter(table -> table.status() != Table.Status.DELETING)
+                .filter(table -> table.status() != Table.Status.DELETING
+                        && !table.generation().isDeleted())
                 .flatMap(table -> table.vectorSchemas().stream())
                 .toList();
     }

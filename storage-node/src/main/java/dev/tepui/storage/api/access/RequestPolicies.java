@@ -118,7 +118,15 @@ public final class RequestPolicies {
         if (demand.plan() != null) {
             return demand.plan().table();
         }
-        return demand.table() == null ? null : catalogue.get(demand.table());
+        if (demand.table() == null) {
+            return null;
+        }
+        // The stream of a deleted table keeps that table's policy, also if another table has the name now.
+        int stream = demand.resource().indexOf(STREAM);
+        Table former = stream < 0
+                ? null
+                : catalogue.withStream(demand.table(), demand.resource().substring(stream + STREAM.length()));
+        return former == null ? catalogue.get(demand.table()) : catalogue.newestGenerationOf(former);
     }
 
     private Verdict ask(Policy policy, RequiredPermission demand, boolean crossesAccounts) {

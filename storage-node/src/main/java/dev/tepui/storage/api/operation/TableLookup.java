@@ -2,7 +2,6 @@ package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
@@ -94,7 +93,8 @@ public final class TableLookup {
         return tables.latestWhen(catalogue -> !isSwitching(catalogue, names), SWITCH_MAX_MILLIS)
                 .thenCompose(catalogue -> {
                     if (isSwitching(catalogue, names)) {
-                        throw new Groups.UnavailableException("a restore in place is switching the table");
+                        throw new Groups.UnavailableException(
+                                "the table is being opened after a restore or a deletion");
                     }
                     List<TableAccess> found = access(catalogue, names);
                     if (found == null) {
@@ -118,7 +118,7 @@ public final class TableLookup {
     }
 
     private static boolean isOpening(Table table) {
-        return table.generation().phase() == Generation.Phase.OPENING;
+        return table.generation().isOpening();
     }
 
     /** Whether a group did not find one of the tables because a restore in place has replaced it meanwhile. */

@@ -8,7 +8,6 @@ import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /** ListStreams: lists the streams of one table or of all, including disabled streams, page by page. */
 final class ListStreams implements Operation {
@@ -58,8 +57,9 @@ final class ListStreams implements Operation {
     }
 
     private static List<StreamArn> all(Catalogue catalogue, Account account) {
-        return catalogue.tablesOf(account).stream()
-                .flatMap(table -> Stream.concat(catalogue.predecessorsOf(table).stream(), Stream.of(table)))
+        return catalogue
+                .streamingTables()
+                .filter(table -> account.owns(table.name()))
                 .flatMap(table ->
                         table.streams().all().stream().map(stream -> new StreamArn(table.name(), stream.label())))
                 .toList();

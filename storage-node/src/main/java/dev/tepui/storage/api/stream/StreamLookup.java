@@ -58,19 +58,8 @@ record StreamLookup(Tables tables, Groups groups, String region, StreamRetention
     }
 
     private static Found in(Catalogue catalogue, StreamArn arn) {
-        Table table = catalogue.get(arn.table());
-        if (table == null || table.status() == Table.Status.DELETING) {
-            return null;
-        }
-        TableStream stream = table.streams().find(arn.label());
-        if (stream != null) {
-            return new Found(table, stream);
-        }
-        return catalogue.predecessorsOf(table).stream()
-                .map(replaced -> new Found(replaced, replaced.streams().find(arn.label())))
-                .filter(found -> found.stream() != null)
-                .findFirst()
-                .orElse(null);
+        Table table = catalogue.withStream(arn.table(), arn.label());
+        return table == null ? null : new Found(table, table.streams().find(arn.label()));
     }
 
     /** Like {@link #find}, but with the latest catalogue, which also has the latest group splits. */

@@ -27,7 +27,7 @@ final class ArchiveReferences {
     static Set<String> of(Catalogue catalogue, String pool, GroupLayout layout) {
         Stream<Archive> tables = catalogue.allTables().stream()
                 .flatMap(table -> names(table).map(name -> new Archive(pool, table.id(), name, layout)));
-        Stream<Archive> backups = catalogue.backups().values().stream().map(Backup::archive);
+        Stream<Archive> backups = catalogue.allBackups().map(Backup::archive);
         Stream<Archive> jobs = catalogue.jobs().values().stream()
                 .filter(job -> job.status() == Job.Status.RUNNING)
                 .map(job -> archive(job.work()))
@@ -74,7 +74,8 @@ final class ArchiveReferences {
                 .mapToLong(job -> earliestRecoveryPoint(job.work()))
                 .min()
                 .orElse(Long.MAX_VALUE);
-        long backups = catalogue.backups().values().stream()
+        long backups = catalogue
+                .allBackups()
                 .filter(backup -> backup.archive().isSameAs(archive))
                 .mapToLong(Backup::firstMillis)
                 .min()

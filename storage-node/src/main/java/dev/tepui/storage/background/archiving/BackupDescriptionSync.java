@@ -21,7 +21,7 @@ final class BackupDescriptionSync implements ArchiveTask {
     private static final long QUIET_MILLIS = 3_600_000;
 
     private final ArchiveContext parts;
-    private SortedMap<String, Backup> seen;
+    private List<Backup> seen;
     private long seenAtMillis;
 
     BackupDescriptionSync(ArchiveContext parts) {
@@ -45,11 +45,12 @@ final class BackupDescriptionSync implements ArchiveTask {
 
     @Override
     public void run() {
-        SortedMap<String, Backup> now = parts.catalogue().current().get().backups();
+        Catalogue catalogue = parts.catalogue().current().get();
+        List<Backup> now = catalogue.allBackups().toList();
         long millis = parts.scheduler().nowMillis();
         if (now.equals(seen)
                 && millis - seenAtMillis < QUIET_MILLIS
-                && expired(now).isEmpty()) {
+                && expired(catalogue.backups()).isEmpty()) {
             return;
         }
         sync();
@@ -67,7 +68,7 @@ final class BackupDescriptionSync implements ArchiveTask {
         for (Backup backup : over) {
             parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.RemoveBackup(backup.id())));
         }
-        for (Backup backup : catalogue.backups().values()) {
+        for (Backup backup : catalogue.allBackups().toList()) {
             boolean known = described.remove(backup.id());
             if (!known && backup.status() != Backup.Status.CREATING && !over.contains(backup)) {
                 files.put(backup.marked(false));

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class ForgottenBackups {
         if (epoch == 0 || RecoveryEpoch.of(files.version()) >= epoch) {
             return;
         }
-        Set<String> known = parts.latest().backups().keySet();
+        Set<String> known = parts.latest().allBackups().map(Backup::id).collect(Collectors.toSet());
         for (String id : files.backupIds()) {
             Backup backup = known.contains(id) ? null : PoolFiles.unlessDamaged(() -> files.backup(id), null);
             if (backup != null) {

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.delivery;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.DeletionStage;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
@@ -139,7 +140,7 @@ public final class DeliveryScheduler implements Worker {
         for (Table table : now.allTables()) {
             if (keepsUnchanged && catalogue.get(table.name()) == table) {
                 unchanged.add(table.number());
-            } else if (table.status() != Table.Status.DELETING) {
+            } else if (delivers(now, table)) {
                 List<ChangeConsumer> consumers = scope.consumersOf().apply(now.withDeliverableSinks(table));
                 for (Leadership term : leading) {
                     consumers.forEach(consumer -> wanted.computeIfAbsent(
@@ -154,6 +155,13 @@ public final class DeliveryScheduler implements Worker {
             }
         });
         return wanted;
+    }
+
+    /** A deleted table delivers while it has its name. What a kept table has not delivered waits for an undo. */
+    private static boolean delivers(Catalogue catalogue, Table table) {
+        return table.status() == Table.Status.DELETING
+                ? !table.generation().isHidden() && DeletionStage.outlivesItems(catalogue, table)
+                : !table.generation().isDeleted();
     }
 
     /** Returns the existing delivery, or creates one. */

@@ -111,7 +111,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
 
     private void poll(Table table, long nowMillis) {
         TableReplicas replicas = table.consumers().replicas();
-        List<TableReplica> ready = replicas.joined().stream()
+        List<TableReplica> ready = replicas.receiving().stream()
                 .filter(TableReplica::isCopied)
                 .filter(other -> parts.link().contact(other.region()).reachable())
                 .filter(other -> parts.peerVersions().apply(other.region()).isPresent())

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Builds the description of this region's tables for handshakes with other regions. It uses only the catalogue, so any
@@ -45,7 +47,11 @@ record LocalTableAdvertiser(String here, Catalogue catalogue) {
                 nowMillis,
                 tables.stream().map(LocalTableAdvertiser::shared).toList(),
                 catalogue.poolVersion(),
-                tables.stream().flatMap(table -> restores(table).stream()).toList());
+                tables.stream().flatMap(table -> restores(table).stream()).toList(),
+                catalogue.allTables().stream()
+                        .filter(table -> catalogue.keeps(table) && isShared(table))
+                        .map(Table::id)
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     private List<SharedRestore> restores(Table table) {

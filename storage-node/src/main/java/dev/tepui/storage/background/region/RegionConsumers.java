@@ -46,7 +46,7 @@ public final class RegionConsumers {
 
     /** Returns one consumer for each region that the table has joined. */
     public List<ChangeConsumer> of(Table table) {
-        return table.consumers().replicas().joined().stream()
+        return table.consumers().replicas().receiving().stream()
                 .<ChangeConsumer>map(replica -> new RegionConsumer(
                         parts,
                         permits.computeIfAbsent(

@@ -82,7 +82,8 @@ public final class RegionPeerPoller {
             Set<String> tried,
             long atMillis,
             int poolVersion,
-            List<SharedRestore> restores) {
+            List<SharedRestore> restores,
+            Set<String> kept) {
         RemoteReplicaView about(Table table, long nowMillis) {
             boolean hasResponded = responded.contains(table.id());
             return hasResponded || tried.contains(table.id())
@@ -91,7 +92,8 @@ public final class RegionPeerPoller {
                             hasResponded,
                             hasResponded ? tables.get(table.name()) : null,
                             nowMillis - atMillis,
-                            poolVersion)
+                            poolVersion,
+                            kept)
                     : RemoteReplicaView.UNKNOWN;
         }
     }
@@ -206,18 +208,29 @@ public final class RegionPeerPoller {
                 long now = parts.scheduler().nowMillis();
                 peerStates.compute(region, (same, before) -> {
                     if (response != null) {
+                        // An older member could not read that a replica is archived.
+                        Set<String> kept = parts.tables().current().supports(PoolFeature.UNDOABLE_DELETIONS)
+                                ? response.kept()
+                                : Set.of();
                         return new PeerState(
-                                byName(response), asked, Set.of(), now, response.poolVersion(), response.restores());
+                                byName(response),
+                                asked,
+                                Set.of(),
+                                now,
+                                response.poolVersion(),
+                                response.restores(),
+                                kept);
                     }
                     return before == null
-                            ? new PeerState(Map.of(), Set.of(), asked, now, 0, List.of())
+                            ? new PeerState(Map.of(), Set.of(), asked, now, 0, List.of(), Set.of())
                             : new PeerState(
                                     before.tables(),
                                     before.responded(),
                                     asked,
                                     before.atMillis(),
                                     before.poolVersion(),
-                                    before.restores());
+                                    before.restores(),
+                                    before.kept());
                 });
             });
         }

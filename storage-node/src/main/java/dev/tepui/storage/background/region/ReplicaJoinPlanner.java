@@ -127,7 +127,9 @@ record ReplicaJoinPlanner(
         }
         SharedTable there = other.table();
         if (there == null) {
-            return TableReplica.missing(region);
+            boolean isKept =
+                    present != null && present.isJoined() && other.kept().contains(present.tableId());
+            return isKept ? present.archived() : TableReplica.missing(region);
         }
         if (!there.links().containsKey(here)) {
             return alone(

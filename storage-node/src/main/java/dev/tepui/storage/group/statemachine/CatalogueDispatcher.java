@@ -4,6 +4,7 @@ import dev.tepui.storage.group.statemachine.catalogue.AttributeListsTransition;
 import dev.tepui.storage.group.statemachine.catalogue.BackupsTransition;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueTransition;
+import dev.tepui.storage.group.statemachine.catalogue.DeletionTransition;
 import dev.tepui.storage.group.statemachine.catalogue.JobsTransition;
 import dev.tepui.storage.group.statemachine.catalogue.MigrationTransition;
 import dev.tepui.storage.group.statemachine.catalogue.PlacementTransition;
@@ -31,6 +32,7 @@ final class CatalogueDispatcher {
     private final PlacementTransition placements;
     private final BackupsTransition backups;
     private final RestoreTransition restores;
+    private final DeletionTransition deletions;
     private final ReplicaJoinTransition joining;
     private final MigrationTransition migrations;
     private final SplitTransition splitting;
@@ -50,6 +52,7 @@ final class CatalogueDispatcher {
         recovery = new RecoveryTransition(records);
         backups = new BackupsTransition(records, new JobsTransition(records, catalogue));
         restores = new RestoreTransition(records, backups.jobs());
+        deletions = new DeletionTransition(records, catalogue, backups);
         migrations = new MigrationTransition(records);
         joining = new ReplicaJoinTransition(records);
     }
@@ -99,6 +102,15 @@ final class CatalogueDispatcher {
             case Command.StageRestore stage -> restores.stage(stage, step);
             case Command.AdvanceRestore advance -> restores.advance(advance, step);
             case Command.SetReplacedSinks set -> restores.setSinks(set, step);
+            case Command.IfConsumersAre guarded -> {
+                Reply mismatch = deletions.mismatch(guarded, before);
+                yield mismatch == null ? apply(guarded.command(), step) : mismatch;
+            }
+            case Command.DeferTableDeletion defer -> deletions.defer(defer, step);
+            case Command.DeferBackupDeletion defer -> deletions.defer(defer, step);
+            case Command.UndoDeletion undo -> deletions.undo(undo, step);
+            case Command.Purge purge -> deletions.purge(purge, step);
+            case Command.AdvanceDeletion advance -> deletions.advance(advance, step);
             case Command.OfJoining ofJoining -> joining.apply(ofJoining, step);
             case Command.OfMigrationState ofState -> migrations.apply(ofState, step);
         };

@@ -9,6 +9,7 @@ import dev.tepui.storage.group.statemachine.item.ItemLocks;
 import dev.tepui.storage.group.statemachine.item.ItemTransition;
 import dev.tepui.storage.group.statemachine.item.MigratedItemsTransition;
 import dev.tepui.storage.group.statemachine.item.RegionsTransition;
+import dev.tepui.storage.group.statemachine.item.TableAccessTransition;
 import dev.tepui.storage.group.statemachine.retry.ClientBatch;
 import dev.tepui.storage.group.statemachine.retry.ClientRequests;
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
@@ -29,6 +30,7 @@ final class DataDispatcher {
     private final Shard shard;
     private final ClientRequests clients;
     private final ItemTransition items;
+    private final TableAccessTransition access;
     private final ChangeTransition changes;
     private final GlobalIndexTransition globalIndexes;
     private final ExpiryTransition expiries;
@@ -46,6 +48,7 @@ final class DataDispatcher {
         expiries = new ExpiryTransition(shard);
         ItemLocks locks = new ItemLocks(shard.group());
         items = new ItemTransition(shard, changes, expiries, locks);
+        access = new TableAccessTransition(shard, changes, expiries);
         transactions = new TransactionTransition(ownership, items, locks);
         regions = new RegionsTransition(shard, items, changes, locks);
         archiving = new ArchiveTransition(shard, changes, expiries);
@@ -72,8 +75,10 @@ final class DataDispatcher {
             case Command.OfMigratedItems ofItems ->
                 ownsAll(ofItems) ? migrated.apply(ofItems, step) : notOwned(ofItems);
             case Command.OfArchiving ofArchiving -> archiving.apply(ofArchiving, step);
-            case Command.DropTable drop -> items.drop(drop, step);
-            case Command.SealTable seal -> items.seal(seal, step);
+            case Command.DropTable drop -> access.drop(drop, step);
+            case Command.DropItems drop -> access.drop(drop, step);
+            case Command.SetTableAccess set -> access.set(set, step);
+            case Command.SealTable seal -> access.seal(seal, step);
             case Command.ReopenTable reopen -> changes.reopen(reopen, step);
             case Command.CaptureTable capture -> migrated.capture(capture, step);
             case Command.TrimChanges trim -> changes.trim(trim, step);

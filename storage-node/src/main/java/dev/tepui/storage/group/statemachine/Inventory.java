@@ -22,7 +22,7 @@ final class Inventory {
         SortedSet<Integer> stored = new TreeSet<>(GroupRanges.tables(ownership.shard(), view));
         List<Integer> dropped = new ArrayList<>();
         for (int table = nextTable(group, 0, view); table > 0; table = nextTable(group, table, view)) {
-            if (TableStatistics.of(view, group, table).dropped()) {
+            if (TableStatistics.of(view, group, table).lacksItems()) {
                 dropped.add(table);
             } else {
                 stored.add(table);

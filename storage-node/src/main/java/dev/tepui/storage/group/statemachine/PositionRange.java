@@ -96,6 +96,10 @@ record PositionRange(int from, int to, KeyCodec.Range positions) {
                         .toList();
             case Command.DropTable(var table, var numbers) ->
                 List.of(new PositionRange(table, table + numbers - 1, ALL));
+            case Command.DropItems(var table, var numbers) ->
+                List.of(new PositionRange(table, table + numbers - 1, ALL));
+            case Command.SetTableAccess set ->
+                List.of(new PositionRange(set.table(), set.table() + set.numbers() - 1, ALL));
             case Command.SealTable(var table, var numbers) ->
                 List.of(new PositionRange(table, table + numbers - 1, ALL));
             case Command.LoadItems(var table, var items, var indexes) -> {

@@ -45,6 +45,9 @@ record RecoveryTransition(CatalogueRecords records) {
         for (Table table : catalogue.allTables()) {
             if (finish.droppedTables().contains(table.number())) {
                 records.save(step.writes(), RecoveredTable.deleted(table));
+                if (catalogue.keeps(table)) {
+                    records.deleteKept(step.writes(), table.id());
+                }
             } else {
                 records.save(step.writes(), RecoveredTable.of(table, finish.epoch(), nextTable));
                 nextTable += RecoveredTable.numbersTaken(table);

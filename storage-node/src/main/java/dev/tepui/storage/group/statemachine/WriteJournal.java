@@ -63,6 +63,8 @@ final class WriteJournal {
     void record(Command command, long index) {
         if (command instanceof Command.DropTable(var table, var numbers)) {
             recordTables(table, numbers, index);
+        } else if (command instanceof Command.SetTableAccess set) {
+            recordTables(set.table(), set.numbers(), index);
         } else if (command instanceof Command.SealTable(var table, var numbers)) {
             recordTables(table, numbers, index);
         }

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * @param placement the placement of groups on members; null until one has been stored
  * @param poolVersion the format version that all members support, see {@link PoolVersion}
  * @param takeover the stored takeover state; see {@link Takeover#of}
- * @param hidden the staged and replaced generations of tables, which clients do not see
+ * @param hidden the staged, replaced and deleted generations of tables, which clients do not see
+ * @param kept the deletions that can be undone, by the ID of their table or backup
  */
 public record Catalogue(
         long version,
@@ -48,7 +49,8 @@ public record Catalogue(
         Placement placement,
         int poolVersion,
         Takeover takeover,
-        SortedMap<String, Table> hidden) {
+        SortedMap<String, Table> hidden,
+        SortedMap<String, Kept> kept) {
 
     /** What the StoragePool specifies. */
     public record Settings(SweepSettings sweeps, Quotas quotas, Tenants tenants) {}
@@ -77,6 +79,7 @@ public record Catalogue(
                 placement,
                 poolVersion,
                 takeover,
+                Collections.emptySortedMap(),
                 Collections.emptySortedMap());
     }
 
@@ -171,6 +174,44 @@ public record Catalogue(
                 .orElse(null);
     }
 
+    /** Whether a table is kept, or will be when its sinks have drained. */
+    public boolean keeps(Table table) {
+        Kept found = kept.get(table.id());
+        return found != null && !found.isEvicted();
+    }
+
+    /** All backups that have objects in the object store, kept ones included. */
+    public Stream<Backup> allBackups() {
+        return Stream.concat(
+                backups.values().stream(),
+                kept.values().stream().map(Kept::backup).filter(Objects::nonNull));
+    }
+
+    /** The tables whose streams clients can read: those that have a name, and replaced and deleted ones. */
+    public Stream<Table> streamingTables() {
+        return Stream.concat(tables.values().stream(), formerTables());
+    }
+
+    private Stream<Table> formerTables() {
+        return hidden.values().stream().filter(table -> table.generation().phase() != Generation.Phase.STAGED);
+    }
+
+    /** The present or former table of that name that has a stream with that label, or null. */
+    public Table withStream(String name, String label) {
+        return Stream.concat(Stream.ofNullable(get(name)), formerTables())
+                .filter(table -> table.name().equals(name) && table.streams().find(label) != null)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The newest generation of a table that has served, which may be the table itself or a deleted one. */
+    public Table newestGenerationOf(Table table) {
+        return Stream.concat(Stream.ofNullable(get(table.name())), formerTables())
+                .filter(table::isGenerationOf)
+                .max(Comparator.comparingInt(Table::number))
+                .orElse(table);
+    }
+
     /** The generation that is staged to replace a table and has not been discarded, or null. */
     public Table stagedFor(Table table) {
         return hidden.values().stream()
@@ -196,15 +237,20 @@ public record Catalogue(
                 .toList();
     }
 
+    /** The names of the sinks that have not received all changes of a table's earlier generations. */
+    public Set<String> sinksBehind(Table table) {
+        return predecessorsOf(table).stream()
+                .flatMap(predecessor -> Generations.sinks(predecessor).stream())
+                .map(StreamSink::name)
+                .collect(Collectors.toSet());
+    }
+
     /** A table with only the sinks that may receive its changes now: a sink gets its predecessors' changes first. */
     public Table withDeliverableSinks(Table table) {
         if (table.generation().phase() == Generation.Phase.STAGED) {
             return table.withSinks(List.of());
         }
-        Set<String> behind = predecessorsOf(table).stream()
-                .flatMap(predecessor -> Generations.sinks(predecessor).stream())
-                .map(StreamSink::name)
-                .collect(Collectors.toSet());
+        Set<String> behind = sinksBehind(table);
         return table.withSinks(table.consumers().capturedSinks().stream()
                 .map(TableSink::sink)
                 .filter(sink -> !behind.contains(sink.name()))

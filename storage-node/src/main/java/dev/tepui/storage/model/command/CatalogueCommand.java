@@ -12,5 +12,6 @@ public sealed interface CatalogueCommand extends Command
                 RestoreCommands.StageRestore,
                 RestoreCommands.AdvanceRestore,
                 RestoreCommands.SetReplacedSinks,
+                DeletionCommands.OfDeletionState,
                 RegionCommands.OfJoining,
                 MigrationCommands.OfMigrationState {}

@@ -25,6 +25,7 @@ public sealed interface Command
                 ArchiveCommands,
                 BackupCommands,
                 RestoreCommands,
+                DeletionCommands,
                 RegionCommands,
                 MigrationCommands,
                 ComparisonCommands
@@ -34,6 +35,7 @@ public sealed interface Command
                 SplitCommands.OfSplitting,
                 RecoveryCommands.OfRecovery,
                 RestoreCommands.OfRestore,
+                DeletionCommands.OfDeletion,
                 MigrationCommands.OfMigration {
 
     /** Prepares a report about all groups of a layout for the catalogue, wrapping it if necessary. */

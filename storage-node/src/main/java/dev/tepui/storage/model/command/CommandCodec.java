@@ -51,6 +51,7 @@ public final class CommandCodec {
             case Command.OfRecovery ofRecovery -> RecoveryCodec.put(out, ofRecovery);
             case Command.OfSplitting ofSplitting -> SplitCodec.put(out, ofSplitting);
             case Command.OfRestore ofRestore -> RestoreCommandCodec.put(out, ofRestore);
+            case Command.OfDeletion ofDeletion -> DeletionCommandCodec.put(out, ofDeletion);
             case Command.OfArchiving ofArchiving -> ArchiveCommandCodec.put(out, ofArchiving);
             case Command.OfBackups ofBackups -> BackupsCodec.put(out, ofBackups);
             case Command.OfJoining ofJoining -> ReplicaJoinCodec.put(out, ofJoining);
@@ -105,6 +106,14 @@ public final class CommandCodec {
                     TRANSACTION_TIME -> TransactionCodec.get(kind, in);
             case REOPEN_TABLE, FINISH_RECOVERY -> RecoveryCodec.get(kind, in);
             case STAGE_RESTORE, ADVANCE_RESTORE, SET_REPLACED_SINKS, SEAL_TABLE -> RestoreCommandCodec.get(kind, in);
+            case DEFER_TABLE_DELETION,
+                    DEFER_BACKUP_DELETION,
+                    UNDO_DELETION,
+                    PURGE,
+                    ADVANCE_DELETION,
+                    IF_CONSUMERS_ARE,
+                    SET_TABLE_ACCESS,
+                    DROP_ITEMS -> DeletionCommandCodec.get(kind, in);
             case BEGIN_SPLIT, PREPARE_SPLIT, SPLIT_GROUP, FINISH_SPLIT, OF_ALL_GROUPS -> SplitCodec.get(kind, in);
             case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, NOTE_GAPS -> ArchiveCommandCodec.get(kind, in);
             case FINISH_BACKUP_WITH_ENDS,

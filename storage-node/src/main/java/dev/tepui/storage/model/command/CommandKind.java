@@ -121,7 +121,16 @@ enum CommandKind {
     /** As {@link #FENCED_ATTEMPT}, for an attempt whose rejection is not remembered. */
     RETRYING_ATTEMPT(150),
     REOPEN_TABLE(168),
-    FINISH_RECOVERY(169);
+    FINISH_RECOVERY(169),
+
+    DEFER_TABLE_DELETION(180),
+    DEFER_BACKUP_DELETION(181),
+    UNDO_DELETION(182),
+    PURGE(183),
+    ADVANCE_DELETION(184),
+    IF_CONSUMERS_ARE(185),
+    SET_TABLE_ACCESS(186),
+    DROP_ITEMS(187);
 
     private static final CodeTable<CommandKind> CODES = CodeTable.of(CommandKind.class, kind -> kind.code);
 

@@ -12,5 +12,7 @@ public sealed interface DataCommand extends Command
                 RecoveryCommands.ReopenTable,
                 ArchiveCommands.OfArchiving,
                 RestoreCommands.SealTable,
+                DeletionCommands.SetTableAccess,
+                DeletionCommands.DropItems,
                 RegionCommands.OfRegions,
                 MigrationCommands.OfMigratedItems {}

@@ -50,7 +50,10 @@ public sealed interface RestoreCommands permits Command {
         }
     }
 
-    /** Catalogue: sets the sinks to which a replaced generation still delivers. Responds as {@link AdvanceRestore}. */
+    /**
+     * Catalogue: sets the sinks to which a replaced generation still delivers, or from pool version 16 a table that is
+     * being deleted. Responds as {@link AdvanceRestore}.
+     */
     record SetReplacedSinks(int table, List<StreamSink> sinks) implements OfRestore, CatalogueCommand {}
 
     /**

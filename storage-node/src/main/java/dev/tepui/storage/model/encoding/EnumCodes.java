@@ -123,6 +123,7 @@ final class EnumCodes {
                 case ACTIVE -> 1;
                 case DELETING -> 2;
                 case CREATION_FAILED -> 3;
+                case ARCHIVED -> 4;
             });
 
     static final CodeTable<Change.Kind> CHANGE_KIND = CodeTable.of(Change.Kind.class, constant -> switch (constant) {

@@ -28,6 +28,7 @@ import java.util.UUID;
  *            | group 4 · 'b' · id, UTF-8                       | backup, see BackupCodec
  *            | group 4 · 'c'                                   | version 01 · catalogue version varint · next table 4
  *            |                                                 | version 02 · the same · pool version varint
+ *            | group 4 · 'd' · id, UTF-8                       | kept table or backup, see KeptCodec
  *            | group 4 · 'g' · table number, decimal digits    | checkpoint of a migration, see MigrationCodec
  *            | group 4 · 'h' · table number, decimal digits    | hidden generation of a table, see TableCodec
  *            | group 4 · 'i' · id of a table, UTF-8            | id of its staged generation, UTF-8
@@ -192,9 +193,11 @@ public final class StoreLayout {
         TARGETS('a'),
         /** Backups by id. */
         BACKUPS('b'),
+        /** Kept tables and backups by id. */
+        KEPT('d'),
         /** Checkpoints of migrations by table number, in decimal digits. */
         MIGRATIONS('g'),
-        /** Staged and replaced generations of tables by number, in decimal digits. */
+        /** Staged, replaced and deleted generations of tables by number, in decimal digits. */
         HIDDEN('h'),
         /** Ids of staged generations by the id of the table that they are to replace. */
         STAGED('i'),

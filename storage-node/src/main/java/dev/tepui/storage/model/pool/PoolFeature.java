@@ -82,7 +82,9 @@ public enum PoolFeature {
     /** The changes that streams and sinks retain count towards a tenant's storage quota. */
     CHARGED_CHANGES(15),
     /** The retry of a control-plane request runs again if the catalogue has rejected an earlier attempt. */
-    RETRIED_REJECTIONS(15);
+    RETRIED_REJECTIONS(15),
+    /** Deleted tables and backups can be kept. A deleted table's sinks drain, and its streams outlive it. */
+    UNDOABLE_DELETIONS(16, "Deleted tables and backups can be kept");
 
     private final int since;
     private final String promise;

@@ -14,13 +14,19 @@ import java.util.stream.Collectors;
  * @param tables the tables that should be replicated to other regions; a response also includes the requested ones
  * @param poolVersion the sender's pool version, which all its members support; 0 if its release does not announce one
  * @param restores the restores in place of those tables
+ * @param kept the IDs of the global tables whose deletion can be undone
  */
 public record RegionHandshake(
-        String region, long nowMillis, List<SharedTable> tables, int poolVersion, List<SharedRestore> restores) {
+        String region,
+        long nowMillis,
+        List<SharedTable> tables,
+        int poolVersion,
+        List<SharedRestore> restores,
+        Set<String> kept) {
 
     /** The handshake of a region that has restored none of these tables in place. */
     public RegionHandshake(String region, long nowMillis, List<SharedTable> tables, int poolVersion) {
-        this(region, nowMillis, tables, poolVersion, List.of());
+        this(region, nowMillis, tables, poolVersion, List.of(), Set.of());
     }
 
     /** The handshake of a release that does not announce its pool version. */

@@ -3,8 +3,8 @@ package dev.tepui.storage.model.table;
 import dev.tepui.storage.model.code.CodeTable;
 
 /**
- * A table's part in a restore in place. Each restore makes a new generation of the table: it has the same name and
- * settings, but its own number, identifier and items. See docs/decisions/backup-and-restore.md.
+ * A table's part in a restore in place or a deletion. Each restore makes a new generation of the table: it has the same
+ * name and settings, but its own number, identifier and items. See docs/decisions/backup-and-restore.md.
  *
  * @param restore the restore that made this generation; null for the first one, and for one that has been replaced
  * @param replaces the identifier of the preceding generation in this pool; null if {@code restore} is
@@ -15,7 +15,7 @@ public record Generation(Phase phase, Restore restore, String replaces, long swi
     /** Of a table that has never been restored in place. */
     public static final Generation FIRST = of(Phase.CURRENT);
 
-    /** The life cycle of a generation, in order. */
+    /** The life cycle of a generation. The phases of a deletion follow those of a restore. */
     public enum Phase {
         /** Hidden, and being filled beside the current generation. */
         STAGED(1),
@@ -26,7 +26,15 @@ public record Generation(Phase phase, Restore restore, String replaces, long swi
         /** Hidden, but some groups may still serve it to members with a stale catalogue. */
         SEALING(4),
         /** Hidden and sealed. It remains until its archive, sinks and streams are done with it. */
-        REPLACED(5);
+        REPLACED(5),
+        /** Deleted and sealed. It has the name until its sinks have received its last changes. */
+        DRAINING(6),
+        /** Deleted, hidden and sealed, but whole, so that the deletion can be undone. */
+        KEPT(7),
+        /** Has the name again after an undone deletion. Requests wait until all groups have opened it. */
+        REOPENING(8),
+        /** Deleted and hidden. Only its streams remain, until they expire. */
+        ENDED(9);
 
         /** The stored codes. */
         public static final CodeTable<Phase> CODES = CodeTable.of(Phase.class, phase -> phase.code);
@@ -59,7 +67,17 @@ public record Generation(Phase phase, Restore restore, String replaces, long swi
 
     /** Whether clients cannot find it by its name. */
     public boolean isHidden() {
-        return phase != Phase.OPENING && phase != Phase.CURRENT;
+        return phase == Phase.STAGED || isSuperseded() || isDeleted();
+    }
+
+    /** Whether it has the name, but requests must wait. */
+    public boolean isOpening() {
+        return phase == Phase.OPENING || phase == Phase.REOPENING;
+    }
+
+    /** Whether it has lost the name by a deletion. */
+    public boolean isDeleted() {
+        return phase == Phase.KEPT || phase == Phase.ENDED;
     }
 
     /** Whether it has lost the name to a successor. */

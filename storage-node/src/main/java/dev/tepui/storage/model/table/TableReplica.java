@@ -17,7 +17,9 @@ public record TableReplica(String region, String tableId, boolean isCopied, Stat
         /** The region leaves as soon as it has received all local writes. */
         DELETING,
         /** The region has no such table, or none that can be joined. */
-        CREATION_FAILED
+        CREATION_FAILED,
+        /** The region has deleted its table, but keeps it. Changes wait for an undo. From pool version 16. */
+        ARCHIVED
     }
 
     /** A region that has responded that it has no table of that name. */
@@ -25,7 +27,13 @@ public record TableReplica(String region, String tableId, boolean isCopied, Stat
         return new TableReplica(region, null, false, Status.CREATING, region + " has no table of that name");
     }
 
-    /** Whether changes are replicated to the region. */
+    /** This replica while its region keeps the deleted table. */
+    public TableReplica archived() {
+        return new TableReplica(
+                region, tableId, isCopied, Status.ARCHIVED, region + " has deleted its table, and can still undo that");
+    }
+
+    /** Whether changes are captured for the region. */
     public boolean isJoined() {
         return tableId != null;
     }

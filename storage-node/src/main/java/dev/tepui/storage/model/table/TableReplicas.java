@@ -70,7 +70,14 @@ public record TableReplicas(
         return isEnding ? null : versioning;
     }
 
-    /** Returns the regions to which changes are replicated. */
+    /** Returns the joined regions whose tables accept changes now. */
+    public List<TableReplica> receiving() {
+        return joined().stream()
+                .filter(replica -> replica.status() != TableReplica.Status.ARCHIVED)
+                .toList();
+    }
+
+    /** Returns the regions for which changes are captured. */
     public List<TableReplica> joined() {
         return all.stream().filter(TableReplica::isJoined).toList();
     }

@@ -38,7 +38,7 @@ record RestoreStates(Catalogue catalogue, Table table) {
         return new InPlaceRestoreState.Last(
                 generation.restore().requestedFor(),
                 generation.replaces(),
-                generation.phase() == Generation.Phase.CURRENT,
+                generation.phase() != Generation.Phase.OPENING,
                 backup == null
                         && replaced != null
                         && replaced.continuousBackups().enabled(),

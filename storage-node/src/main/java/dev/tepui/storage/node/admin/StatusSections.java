@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -38,8 +39,8 @@ public final class StatusSections {
     }
 
     /** The size, free space and health of the data volume. */
-    public static Section disk(Supplier<Disk> disk, Supplier<DiskHealth> health) {
-        return status -> status.put("disk", describe(disk.get(), health.get()));
+    public static Section disk(Supplier<Disk> disk, Supplier<DiskHealth> health, LongSupplier keptBytes) {
+        return status -> status.put("disk", describe(disk.get(), health.get(), keptBytes.getAsLong()));
     }
 
     /** The node's load in the last minute; omitted while it is unknown. */
@@ -111,13 +112,13 @@ public final class StatusSections {
         return new NodeStatus.PoolVersion(version.current(), version.known(), version.keptBackBy());
     }
 
-    private static NodeStatus.Disk describe(Disk disk, DiskHealth health) {
+    private static NodeStatus.Disk describe(Disk disk, DiskHealth health, long keptBytes) {
         return new NodeStatus.Disk(
                 disk.totalBytes(),
                 disk.freeBytes(),
                 disk.low(),
                 health.isHealthy() ? null : health.state().label(),
-                0);
+                keptBytes);
     }
 
     private static NodeStatus.Load describe(MemberLoad load) {

@@ -149,13 +149,9 @@ public final class TableAdmin {
     /** {@code discardsWrites} allows the loss of writes that other regions have not received. */
     CompletionStage<AdminResponse> delete(String name, String resource, boolean discardsWrites) {
         return tables.latest()
-                .thenApply(catalogue -> catalogue.get(name))
-                .thenCompose(table -> table == null || discardsWrites
-                        ? CompletableFuture.<String>completedFuture(null)
-                        : states.obstacleToDeletion(table))
-                .thenCompose(obstacle -> obstacle == null
-                        ? tables.delete(name, resource).thenCompose(reply -> respond(reply, null))
-                        : done(AdminResponse.of(new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, obstacle))));
+                .thenCompose(catalogue -> states.deleteIfReplicated(
+                        catalogue.get(name), discardsWrites, () -> tables.delete(name, resource)))
+                .thenCompose(reply -> respond(reply, null));
     }
 
     /** {@code body} has the members {@code tableId} and {@code restoreFrom}. */

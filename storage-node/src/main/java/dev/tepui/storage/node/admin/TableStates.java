@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -93,15 +94,21 @@ public final class TableStates {
         return done.thenApply(complete -> states);
     }
 
-    /** Why deleting a table would lose writes that another region lacks; null when it would not. */
-    CompletionStage<String> obstacleToDeletion(Table table) {
+    /** Runs a deletion, unless another region lacks writes of the table and {@code discardsWrites} is false. */
+    CompletionStage<Reply> deleteIfReplicated(
+            Table table, boolean discardsWrites, Supplier<CompletionStage<Reply>> deletion) {
+        if (table == null || discardsWrites) {
+            return deletion.get();
+        }
         // While the time is unknown, every write that waits counts.
         LongSupplier now = () -> parts.poolTime().millis().orElse(Long.MAX_VALUE - 1);
         return new FinalReplicationStep(groups, region -> true, now, parts.timer(), LAST_CHANGES_MILLIS)
                 .laggingRegion(table)
-                .thenApply(region -> region == null
-                        ? null
-                        : ReplicaErrors.unreplicatedChanges(table.name(), parts.region(), region));
+                .thenCompose(region -> region == null
+                        ? deletion.get()
+                        : CompletableFuture.completedFuture(new Reply.Rejected(
+                                Reply.Rejected.Kind.RESOURCE_IN_USE,
+                                ReplicaErrors.unreplicatedChanges(table.name(), parts.region(), region))));
     }
 
     /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
@@ -123,7 +130,7 @@ public final class TableStates {
         CompletableFuture<TableExpiry> expiry =
                 TableExpiry.of(groups, table, now).toCompletableFuture();
         CompletableFuture<List<TableState.Sink>> sinks =
-                all(consumers.sinks().wanted(), sink -> SinkStates.of(groups, table, sink, this::ageSeconds));
+                all(table.consumers().sinks().wanted(), sink -> SinkStates.of(groups, table, sink, this::ageSeconds));
         CompletableFuture<TableState.ContinuousBackups> backups = TableBackups.of(
                         groups, table, now.orElse(0), parts.obstacle().get())
                 .toCompletableFuture();

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import java.util.List;
@@ -70,9 +71,12 @@ public record TenantAdmin(Tables tables, Groups groups, boolean hasObjectStore) 
                 .distinct()
                 .collect(Collectors.toMap(Account::of, name -> 1, Integer::sum));
         Set<Account> withCopies = Stream.concat(
-                        catalogue.backups().values().stream()
-                                .map(backup -> backup.table().account()),
-                        catalogue.jobs().values().stream().map(Job::account))
+                        catalogue.allBackups().map(backup -> backup.table().account()),
+                        Stream.concat(
+                                catalogue.hidden().values().stream()
+                                        .filter(catalogue::keeps)
+                                        .map(Table::account),
+                                catalogue.jobs().values().stream().map(Job::account)))
                 .collect(Collectors.toSet());
         boolean awaitsBackups = hasObjectStore && !takeover.isTakenOver();
         List<TenantEntry.Holding> accounts = catalogue.tenants().all().stream()

@@ -26,7 +26,7 @@ public final class AntiEntropyMetrics extends Collector {
     public List<MetricFamilySamples> collect() {
         Map<String, Long> equalMillis = new TreeMap<>();
         for (Table table : catalogue.get().tables().values()) {
-            for (TableReplica replica : table.consumers().replicas().joined()) {
+            for (TableReplica replica : table.consumers().replicas().receiving()) {
                 Long millis =
                         table.consumers().replicas().watermark().equalMillis().get(replica.tableId());
                 if (millis != null) {

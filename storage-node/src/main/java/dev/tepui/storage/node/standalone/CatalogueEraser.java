@@ -54,13 +54,24 @@ record CatalogueEraser(PoolMember pool, TableSettler settler) {
                 .scaling()
                 .values()
                 .forEach(target -> steps.add(write(new Command.ReplaceTarget(target.of(), target, null))));
-        catalogue.tables().values().forEach(table -> steps.add(delete(table)));
+        catalogue
+                .kept()
+                .keySet()
+                .forEach(id -> steps.add(write(new Command.Purge(id, Command.PurgeCause.REQUESTED, now))));
+        catalogue.allTables().stream()
+                .filter(table -> !catalogue.keeps(table))
+                .filter(table ->
+                        !table.generation().isHidden() || table.generation().isDeleted())
+                .forEach(table -> steps.add(delete(table)));
         return steps;
     }
 
     private CompletionStage<?> delete(Table table) {
         if (table.status() == Table.Status.DELETING) {
             return settler.drop(table);
+        }
+        if (table.generation().isDeleted()) {
+            return write(new Command.AdvanceDeletion(table.number(), Command.DeletionAction.DISCARD, 0));
         }
         if (table.definition().options().simple().deletionProtection()) {
             return pool.tables()

@@ -6,7 +6,9 @@ import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.FinalBackupStep;
+import dev.tepui.storage.pool.catalogue.GenerationSealStep;
 import dev.tepui.storage.pool.catalogue.IndexCompletionStep;
+import dev.tepui.storage.pool.catalogue.TableDrainStep;
 import dev.tepui.storage.pool.catalogue.TableRemovalStep;
 import dev.tepui.storage.pool.catalogue.TableStep;
 import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
@@ -40,6 +42,10 @@ final class TableSettler {
         steps = List.of(
                 removal,
                 new ConsumerPropagationStep(pool.router()),
+                new TableDrainStep(
+                        pool.tables()::current,
+                        new GenerationSealStep(
+                                pool.router(), pool.clock(), host.api().scheduler())),
                 new IndexCompletionStep(pool.router()),
                 new TimeToLivePropagationStep(pool.router()));
     }
@@ -75,7 +81,7 @@ final class TableSettler {
     /** Completes with true if there was nothing to do. */
     private CompletionStage<Boolean> takeSteps(Catalogue catalogue, String id) {
         Table table = catalogue.withId(id);
-        if (table == null) {
+        if (table == null || table.generation().isDeleted()) {
             return CompletableFuture.completedFuture(true);
         }
         if (table.status() == Table.Status.DELETING && table.continuousBackups().enabled()) {
@@ -87,7 +93,7 @@ final class TableSettler {
                 .map(step -> step.take(table).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         if (taken.length == 0) {
-            return CompletableFuture.completedFuture(true);
+            return CompletableFuture.completedFuture(table.status() != Table.Status.DELETING);
         }
         return CompletableFuture.allOf(taken).thenApply(all -> {
             AWAITED_TASKS.forEach(host.runNow());

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.model.catalogue.DeletionStage;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
@@ -71,7 +72,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
                 !table.consumers().areSettled() || table.consumers().areComplete();
             case ACTIVE -> !table.consumers().areSettled();
             case LOADING -> false;
-            case DELETING -> TableRemovalStep.isToBeArchived(table);
+            case DELETING -> DeletionStage.awaitsPropagation(table);
         };
     }
 
@@ -79,14 +80,24 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
     public CompletionStage<Boolean> take(Table table) {
         long version = table.consumers().version();
         AllGroups all = new AllGroups(groups);
-        return all.apply(Command.gated(
-                        new Command.CaptureTable(
-                                table.number(),
-                                version,
-                                requestedCaptures(table),
-                                table.consumers().replicas().desiredVersioning()),
-                        table.migration()))
+        return propagate(all, table)
                 .thenCompose(known -> all.report(new Command.SettleConsumers(table.number(), version)));
+    }
+
+    @Override
+    public boolean takesDeletedTables() {
+        return true;
+    }
+
+    /** Completes when all groups know this version of the table's consumers, or a later one. */
+    static CompletionStage<Void> propagate(AllGroups all, Table table) {
+        return all.apply(Command.gated(
+                new Command.CaptureTable(
+                        table.number(),
+                        table.consumers().version(),
+                        requestedCaptures(table),
+                        table.consumers().replicas().desiredVersioning()),
+                table.migration()));
     }
 
     /** The captures that every group must keep open for a table. */

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PoolTime;
@@ -35,7 +36,10 @@ public final class FinalBackupStep {
      * The chosen end time, by table number. The next catalogue leader chooses a later one, which is safe because
      * nothing is written any more.
      */
-    private final Map<Integer, Long> endMillisByTable = new ConcurrentHashMap<>();
+    private final Map<Integer, End> endsByTable = new ConcurrentHashMap<>();
+
+    /** An end time holds for one version of the table's consumers, because an undone deletion lets writes resume. */
+    private record End(long version, long millis) {}
 
     /**
      * Creates the step.
@@ -62,14 +66,18 @@ public final class FinalBackupStep {
         if (now.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        long end = endMillisByTable.computeIfAbsent(
-                table.number(), number -> wholeSecondFrom(now.getAsLong() + PROPAGATION_MILLIS));
+        End fresh = new End(table.consumers().version(), wholeSecondFrom(now.getAsLong() + PROPAGATION_MILLIS));
+        long end = endsByTable
+                .merge(table.number(), fresh, (known, later) -> known.version() == later.version() ? known : later)
+                .millis();
         return RestorableTimes.of(groups, table, now.getAsLong()).thenCompose(times -> {
             long moment = Math.max(end, times.earliestMillis());
             return times.include(moment)
-                    ? keep(Backup.ofEndedArchive(
-                                    table, times.archive(pool.get(), table), moment, times.window(), moment)
-                            .storableIn(poolVersion))
+                    ? keep(
+                            table,
+                            Backup.ofEndedArchive(
+                                            table, times.archive(pool.get(), table), moment, times.window(), moment)
+                                    .storableIn(poolVersion))
                     : CompletableFuture.completedFuture(false);
         });
     }
@@ -78,17 +86,17 @@ public final class FinalBackupStep {
         return (millis + SECOND_MILLIS - 1) / SECOND_MILLIS * SECOND_MILLIS;
     }
 
-    private CompletionStage<Boolean> keep(Backup backup) {
-        Table table = backup.table();
+    private CompletionStage<Boolean> keep(Table table, Backup backup) {
+        boolean isUndoable = table.generation().phase() == Generation.Phase.KEPT;
         return statistics(table)
-                .thenCompose(statistics -> groups.write(
-                        Replica.CATALOGUE,
-                        new Command.KeepBackups(
-                                List.of(backup.withSize(statistics.itemCount(), statistics.sizeBytes())))))
+                .thenApply(statistics -> new Command.KeepBackups(
+                        List.of(backup.withSize(statistics.itemCount(), statistics.sizeBytes()))))
+                .thenCompose(keep ->
+                        groups.write(Replica.CATALOGUE, isUndoable ? DeletionReports.guarded(table, keep) : keep))
                 .thenApply(reply -> {
                     boolean kept = reply instanceof Reply.Done;
                     if (kept) {
-                        endMillisByTable.remove(table.number());
+                        endsByTable.remove(table.number());
                     }
                     return kept;
                 });

@@ -38,7 +38,7 @@ public record FinalReplicationStep(
 
     /** Like {@link #laggingRegion(Table)}, but checks only the given regions. */
     public CompletionStage<String> laggingRegion(Table table, Predicate<String> regions) {
-        List<TableReplica> replicas = table.consumers().replicas().joined().stream()
+        List<TableReplica> replicas = table.consumers().replicas().receiving().stream()
                 .filter(replica -> regions.test(replica.region()))
                 .toList();
         // A table that has never served has acknowledged no writes.

@@ -39,17 +39,20 @@ public record GenerationSealStep(Groups groups, PoolTime poolTime, Scheduler sch
     public CompletionStage<Boolean> take(Table table) {
         AllGroups all = new AllGroups(groups);
         return all.apply(new Command.SealTable(table.number(), Table.numbersTaken(table.definition())))
-                .thenCompose(done -> {
-                    CompletionStage<Boolean> drained = CompletableFuture.completedFuture(true);
-                    for (int group = 0; group < all.layout().count(); group++) {
-                        drained = drained.thenCombine(awaitTransactions(group, null, POLLS_MAX), Boolean::logicalAnd);
-                    }
-                    return drained;
-                })
+                .thenCompose(done -> awaitTransactions(all))
                 .thenCompose(drained -> drained
                         ? all.report(new Command.AdvanceRestore(
                                 table.number(), Command.RestoreAction.OPEN, poolTime.timestampMillis()))
                         : CompletableFuture.completedFuture(false));
+    }
+
+    /** Completes with whether all groups have finished the transactions that they have prepared by now. */
+    CompletionStage<Boolean> awaitTransactions(AllGroups all) {
+        CompletionStage<Boolean> drained = CompletableFuture.completedFuture(true);
+        for (int group = 0; group < all.layout().count(); group++) {
+            drained = drained.thenCombine(awaitTransactions(group, null, POLLS_MAX), Boolean::logicalAnd);
+        }
+        return drained;
     }
 
     /**

@@ -1,23 +1,18 @@
 package dev.tepui.storage.pool.catalogue;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.command.Read;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.placement.PoolTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Releases the generation that a restore in place has replaced. {@link TableRemovalStep} deletes it after these are
@@ -51,12 +46,10 @@ public record ReplacedTableReleaseStep(
                         || successor(table) == null);
     }
 
-    /** The table that has the name now; null if it has been deleted. */
+    /** The table that has the name now; null if its deletion has freed the name. */
     private Table successor(Table replaced) {
         Table current = catalogue.get().get(replaced.name());
-        return current != null && current.status() != Table.Status.DELETING && current.isGenerationOf(replaced)
-                ? current
-                : null;
+        return current != null && current.isGenerationOf(replaced) ? current : null;
     }
 
     @Override
@@ -88,43 +81,15 @@ public record ReplacedTableReleaseStep(
     private CompletionStage<Boolean> releaseSinks(Table table) {
         Table successor = successor(table);
         List<StreamSink> declared = successor == null ? List.of() : Generations.sinks(successor);
-        CompletionStage<List<StreamSink>> remaining = CompletableFuture.completedFuture(List.of());
-        for (TableSink sink : table.consumers().sinks().wanted()) {
-            Stream<StreamSink> same =
-                    declared.stream().filter(other -> other.name().equals(sink.name()));
-            remaining = remaining.thenCombine(
-                    hasBacklog(table, sink),
-                    (before, pending) ->
-                            pending ? Stream.concat(before.stream(), same).toList() : before);
-        }
-        return remaining.thenCompose(sinks -> sinks.equals(Generations.sinks(table))
-                ? CompletableFuture.completedFuture(false)
-                : new AllGroups(groups).report(new Command.SetReplacedSinks(table.number(), sinks)));
-    }
-
-    private CompletionStage<Boolean> hasBacklog(Table table, TableSink sink) {
-        CompletionStage<Boolean> any = CompletableFuture.completedFuture(false);
-        for (int group = 0; group < groups.count(); group++) {
-            any = any.thenCombine(
-                    hasBacklog(group, table.number(), ConsumerPropagationStep.captureOf(sink)), Boolean::logicalOr);
-        }
-        return any;
-    }
-
-    private CompletionStage<Boolean> hasBacklog(int group, int table, String name) {
-        return groups.read(group, new Read.GetCaptures(table), true).thenCompose(reply -> {
-            Capture capture = reply instanceof ReadReply.CapturesAre known
-                    ? known.captures().find(name)
-                    : null;
-            return capture == null || !capture.isDelivered()
+        AllGroups all = new AllGroups(groups);
+        return new SinkBacklogs(all, table).pending(progress -> false).thenCompose(pending -> {
+            List<StreamSink> sinks = pending.stream()
+                    .flatMap(sink ->
+                            declared.stream().filter(other -> other.name().equals(sink.name())))
+                    .toList();
+            return sinks.equals(Generations.sinks(table))
                     ? CompletableFuture.completedFuture(false)
-                    : groups.read(
-                                    group,
-                                    new Read.GetChanges(
-                                            table, capture.progress().passed(), 1, 1),
-                                    true)
-                            .thenApply(page -> page instanceof ReadReply.ChangesAre are
-                                    && !are.changes().isEmpty());
+                    : all.report(new Command.SetReplacedSinks(table.number(), sinks));
         });
     }
 

@@ -28,6 +28,11 @@ public record StreamExpiryStep(Groups groups, PoolTime poolTime, long retentionM
         return table.status() != Table.Status.DELETING && !expiredStreams(table).isEmpty();
     }
 
+    @Override
+    public boolean takesDeletedTables() {
+        return true;
+    }
+
     private List<TableStream> expiredStreams(Table table) {
         long oldest = poolTime.millisOrZero() - retentionMillis;
         return table.streams().all().stream()

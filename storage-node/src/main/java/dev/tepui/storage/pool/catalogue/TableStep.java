@@ -10,6 +10,11 @@ public interface TableStep {
     /** Returns whether the table in its current state needs this step. Has no side effects. */
     boolean isNeeded(Table table);
 
+    /** Whether the step also applies to a table that has lost its name by a deletion. Others wait for an undo. */
+    default boolean takesDeletedTables() {
+        return false;
+    }
+
     /**
      * Runs the step and records its completion in the catalogue. Completes with false if nothing is wrong but other
      * work must finish first. The caller retries in that case and after a failure.

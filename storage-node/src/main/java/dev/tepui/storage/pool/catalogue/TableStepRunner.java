@@ -92,10 +92,12 @@ public final class TableStepRunner implements Worker {
     }
 
     private void poll(Table table, Catalogue before) {
-        // The steps of a hidden generation also depend on other tables.
-        boolean isSettled = !table.generation().isHidden();
+        boolean isDeleted = table.generation().isDeleted();
+        // The steps of a deletion, and of a restore's hidden generations, also depend on other records.
+        boolean isSettled = table.status() != Table.Status.DELETING
+                && (isDeleted || !table.generation().isHidden());
         for (TableStep step : steps) {
-            boolean isNeeded = step.isNeeded(table);
+            boolean isNeeded = (!isDeleted || step.takesDeletedTables()) && step.isNeeded(table);
             isSettled &= !isNeeded;
             if (isNeeded && task.monitor().runningSubtasks() < TABLES_MAX) {
                 String generation = table.generation().isHidden() ? " number=" + table.number() : "";

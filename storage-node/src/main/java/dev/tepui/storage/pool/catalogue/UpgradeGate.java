@@ -84,6 +84,7 @@ public final class UpgradeGate {
             case Command.OfAllGroups report -> feature == PoolFeature.SPLITS || uses(report.command(), feature);
             case Command.OfBackups ofBackups -> feature == PoolFeature.BACKUPS || backupCommandUses(ofBackups, feature);
             case Command.DescribeTable ignored -> feature == PoolFeature.RETRY_DEDUPLICATION;
+            case Command.OfDeletionState ignored -> feature == PoolFeature.UNDOABLE_DELETIONS;
             case Command.BeginSplit ignored -> feature == PoolFeature.SPLITS;
             case Command.FinishSplit ignored -> feature == PoolFeature.SPLITS;
             case Command.ChangeMembers ignored -> feature == PoolFeature.MEMBER_CHANGES;
@@ -174,6 +175,8 @@ public final class UpgradeGate {
                                 && replicate.items().stream().anyMatch(item -> item.origin() != null);
             case Command.NoteGaps ignored -> feature == PoolFeature.ARCHIVE_BOUNDS;
             case Command.ReopenTable ignored -> feature == PoolFeature.FORCED_RECOVERY;
+            case Command.SetTableAccess ignored -> feature == PoolFeature.UNDOABLE_DELETIONS;
+            case Command.DropItems ignored -> feature == PoolFeature.UNDOABLE_DELETIONS;
             case Command.SealTable ignored -> feature == PoolFeature.RESTORE_IN_PLACE;
             case Command.BulkPutItems puts ->
                 feature == PoolFeature.BULK_PUTS

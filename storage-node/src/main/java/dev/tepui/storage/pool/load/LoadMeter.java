@@ -42,6 +42,7 @@ public final class LoadMeter {
      * @param readUnits the read units of requests that entered the pool here
      * @param writeUnits the write units of requests that entered the pool here
      * @param rejected the number of requests rejected because this member was overloaded
+     * @param keptBytes the space of deleted tables. It is no load, because they are evicted when it is needed
      */
     public record Sources(
             CpuUsage cpus,
@@ -49,7 +50,8 @@ public final class LoadMeter {
             DoubleSupplier writeUnits,
             LongSupplier rejected,
             Supplier<Disk> disk,
-            LongSupplier storeBytes) {}
+            LongSupplier storeBytes,
+            LongSupplier keptBytes) {}
 
     private record Poll(
             long atMillis, long usedNanos, double readUnits, double writeUnits, long rejected, long idleNanos) {}
@@ -110,18 +112,20 @@ public final class LoadMeter {
         if (share > CPU_SHARE_MIN) {
             updateCeiling((writeUnits + readUnits * MemberLoad.READ_UNIT_COST) / share, UNITS_MIN * cpus);
         }
+        Disk disk = sources.disk().get();
+        long keptBytes = sources.keptBytes().getAsLong();
         return new MemberLoad(
                 cpus,
                 share,
                 readUnits,
                 writeUnits,
                 writeUnitsCeiling,
-                sources.disk().get().usedShare(),
+                Math.max(0, disk.usedShare() - (double) keptBytes / Math.max(1, disk.totalBytes())),
                 now.rejected() - before.rejected(),
                 Math.min(now.idleNanos(), before.idleNanos()) < 0
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(Math.max(0, now.idleNanos() - before.idleNanos()) / 1e9 / seconds),
-                sources.storeBytes().getAsLong());
+                Math.max(0, sources.storeBytes().getAsLong() - keptBytes));
     }
 
     private void updateCeiling(double measured, double least) {

@@ -36,10 +36,10 @@ import java.util.OptionalDouble;
  * @param writeUnitsCeiling the write units per second if all CPU were spent on writes. It is learned while more than a
  *     fifth of the limit is in use, and is empty before the member has served requests. Increases are learned within
  *     minutes and decreases within hours, because the CPUs also do other work
- * @param diskShare the fraction of the data volume in use, from 0 to 1
+ * @param diskShare the fraction of the data volume in use, from 0 to 1, without kept tables
  * @param rejected the number of requests rejected in the last minute because this member was overloaded
  * @param idleCpus the idle CPUs of the whole machine; empty if the system does not report them
- * @param storeBytes the size of the store's files
+ * @param storeBytes the size of the store's files, without kept tables
  */
 public record MemberLoad(
         double cpus,

@@ -42,6 +42,7 @@ final class RegionJson {
     private static final String SOURCE = "sourceId";
     private static final String RESTORES = "restores";
     private static final String STAGED = "staged";
+    private static final String KEPT = "kept";
     private static final String PARTED = "parted";
     private static final String POOL_VERSION = "poolVersion";
     private static final String WAITING = "waiting";
@@ -60,6 +61,11 @@ final class RegionJson {
         if (!handshake.restores().isEmpty()) {
             out.name(RESTORES).beginArray();
             handshake.restores().forEach(restore -> write(out, restore));
+            out.endArray();
+        }
+        if (!handshake.kept().isEmpty()) {
+            out.name(KEPT).beginArray();
+            handshake.kept().forEach(out::string);
             out.endArray();
         }
         out.name(TABLES).beginArray();
@@ -126,7 +132,8 @@ final class RegionJson {
                         json.getLong("nowMillis", 0L),
                         each(json, TABLES, RegionJson::table),
                         json.getInteger(POOL_VERSION, 0),
-                        each(json, RESTORES, RegionJson::restore)));
+                        each(json, RESTORES, RegionJson::restore),
+                        new TreeSet<>(texts(json, KEPT))));
     }
 
     private static SharedTable table(JsonObject json) {

@@ -102,7 +102,8 @@ class RegionalRestoresTest {
                 null,
                 PoolFeature.DISASTER_RECOVERY.since(),
                 null,
-                new TreeMap<>(staged == null ? Map.of() : Map.of("2", staged)));
+                new TreeMap<>(staged == null ? Map.of() : Map.of("2", staged)),
+                new TreeMap<>());
         return new RegionalRestores("west", catalogue, Map.of(EAST, List.of(restores)));
     }
 

@@ -27,6 +27,7 @@ final class ArchiveMessages {
         ReplicaJoinMessages.add(all);
         RegionMessages.add(all);
         RestoreMessages.add(all);
+        DeletionMessages.add(all);
         VectorMessages.add(all);
         ArchiveProgress progress =
                 new ArchiveProgress(7, "continuous-300", new Position(300, 2), MILLIS, MILLIS + 60_000, 3, 1L << 33);

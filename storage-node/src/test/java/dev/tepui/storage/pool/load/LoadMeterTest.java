@@ -16,6 +16,7 @@ class LoadMeterTest {
     private double readUnits;
     private double writeUnits;
     private long rejected;
+    private long keptBytes;
     private final LoadMeter meter = new LoadMeter(
             new LoadMeter.Sources(
                     new CpuUsage(() -> 2, () -> (long) (usedSeconds * 1e9), () -> -1, () -> -1),
@@ -23,7 +24,8 @@ class LoadMeterTest {
                     () -> writeUnits,
                     () -> rejected,
                     () -> new Disk(1_000, 750, false, false),
-                    () -> 200),
+                    () -> 200,
+                    () -> keptBytes),
             time);
 
     private void serve(int seconds, double cpus, double reads, double writes) {
@@ -33,6 +35,17 @@ class LoadMeterTest {
             writeUnits += writes;
             time.pass(1_000);
         }
+    }
+
+    @Test
+    void shouldNotCountKeptTablesAsLoad() {
+        keptBytes = 150;
+        meter.start();
+
+        serve(61, 0.1, 0, 0);
+
+        assertThat(meter.load().orElseThrow().diskShare()).isCloseTo(0.1, within(1e-9));
+        assertThat(meter.load().orElseThrow().storeBytes()).isEqualTo(50);
     }
 
     @Test

@@ -53,6 +53,14 @@ class RegionJsonTest {
     }
 
     @Test
+    void shouldAnnounceKeptTables() {
+        RegionHandshake keeping = new RegionHandshake("us-east-1", 8, List.of(), 16, List.of(), Set.of("id-1"));
+
+        assertThat(RegionJson.handshake(Buffer.buffer(RegionJson.write(keeping))))
+                .isEqualTo(keeping);
+    }
+
+    @Test
     void shouldAnnounceThePoolVersion() {
         RegionHandshake announcing = new RegionHandshake("us-east-1", 8, List.of(), 10);
 

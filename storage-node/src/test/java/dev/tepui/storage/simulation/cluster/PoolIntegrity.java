@@ -123,6 +123,11 @@ public final class PoolIntegrity {
         member.volume().endReadErrors();
     }
 
+    /** Whether the volumes have been made nearly full. */
+    public boolean hasSmallVolumes() {
+        return volumeBytes() > 0;
+    }
+
     /** From now on, the volumes are only so large that the pool's data fills 85 % of them. */
     public void shrinkVolumes() {
         volumeBytes = Math.max(volumeBytes, OVERHEAD_BYTES);

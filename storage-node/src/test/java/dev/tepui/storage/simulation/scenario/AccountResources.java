@@ -122,6 +122,7 @@ final class AccountResources {
                         "ImportArn",
                         "ScalableTargetARN",
                         "id",
+                        "keptId",
                         "ownTableId")
                 .map(variables::get)
                 .filter(Objects::nonNull)
@@ -136,6 +137,8 @@ final class AccountResources {
         if (request.kind().equals("set-up")) {
             CAPTURED.forEach(name -> Optional.ofNullable(response.body().findValue(name))
                     .ifPresent(value -> variables.putIfAbsent(name, value.asText())));
+            Optional.ofNullable(response.body().at("/kept/0/id").textValue())
+                    .ifPresent(id -> variables.put("keptId", id));
         }
         world.loop().pause(request.kind().equals("view") ? 0 : SETTLE_MILLIS);
         return response;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -59,6 +60,50 @@ class GlobalTableDrillsTest {
             here.tables().updateReplicas(TABLE, "Create", there.pool()).expecting();
             there.awaitActive();
             assertThat(there.items()).containsOnlyKeys("unsent");
+        });
+    }
+
+    @Test
+    void shouldCatchUpAReplicaWhoseDeletionIsUndone() {
+        runJoined((here, there) -> {
+            here.put("changed", "old").expecting();
+            here.put("deleted", "old").expecting();
+            here.tables().awaitEqual(TABLE, there.pool());
+            String id = there.deletions().keep(TABLE);
+            here.awaitDescription("ARCHIVED");
+            here.put("changed", "new").expecting();
+            here.pool()
+                    .client()
+                    .once("DeleteItem", "{'TableName': '%s', 'Key': {'pk': {'S': 'deleted'}}}", TABLE)
+                    .expecting();
+            for (int days = 0; days < 3; days++) {
+                here.world().loop().leap(Duration.ofDays(2));
+                here.world().loop().pause(15_000);
+            }
+
+            there.deletions().undo(id).expecting();
+            there.put("added", "new").expecting();
+
+            here.tables().awaitEqual(TABLE, there.pool());
+            assertThat(there.items()).isEqualTo(Map.of("changed", "new", "added", "new"));
+            here.awaitDescription("\"ReplicaStatus\":\"ACTIVE\"");
+        });
+    }
+
+    @Test
+    void shouldRejoinAGlobalTableThatWasDeletedInAllRegions() {
+        runJoined((here, there) -> {
+            there.put("first", "1").expecting();
+            String thereId = there.deletions().keep(TABLE);
+            here.put("unsent", "1").expecting();
+            String hereId = here.deletions().keep(TABLE);
+
+            there.deletions().undo(thereId).expecting();
+            there.put("alone", "1").expecting();
+            there.awaitDescription("ARCHIVED");
+            here.deletions().undo(hereId).expecting();
+
+            assertThat(here.tables().awaitEqual(TABLE, there.pool())).containsOnlyKeys("first", "unsent", "alone");
         });
     }
 

@@ -5,6 +5,7 @@ import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;
+import dev.tepui.storage.simulation.workload.Deletions;
 import dev.tepui.storage.simulation.workload.NewTable;
 import dev.tepui.storage.simulation.workload.Recovery;
 import dev.tepui.storage.simulation.workload.Tables;
@@ -32,6 +33,10 @@ record Region(World world, SimulatedPool pool) {
 
     Tables tables() {
         return new Tables(world, pool);
+    }
+
+    Deletions deletions() {
+        return new Deletions(world, pool.client());
     }
 
     Recovery recovery() {

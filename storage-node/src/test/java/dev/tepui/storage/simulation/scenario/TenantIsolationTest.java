@@ -101,8 +101,8 @@ class TenantIsolationTest {
                     Map.of("table", other.mark(), "scaled", other.mark(), "arn", own.account.tableArn(other.mark()));
             compare(own, request, byName, other, Map.entry(other.mark(), "absent"));
         }
-        for (String name :
-                List.of("BackupArn", "BulkOperationArn", "ExportArn", "ImportArn", "ScalableTargetARN", "id")) {
+        for (String name : List.of(
+                "BackupArn", "BulkOperationArn", "ExportArn", "ImportArn", "ScalableTargetARN", "id", "keptId")) {
             String inOwnAccount = other.variables.get(name).replace(":" + id + ":", ":" + own.account.id + ":");
             String end = inOwnAccount.substring(inOwnAccount.length() - 8);
             compare(own, request, Map.of(name, inOwnAccount), other, Map.entry(end, "abcdef01"));

@@ -32,7 +32,8 @@ public enum Feature {
     UPGRADE(Upgrade::new),
     MEMBER_CHANGES(MemberChanges::new),
     ACCOUNTS(Neighbours::new),
-    CACHE(CachedReads::new);
+    CACHE(CachedReads::new),
+    UNDONE_DELETIONS(UndoneDeletions::new);
 
     private final Function<Scenario, Workload> workload;
 

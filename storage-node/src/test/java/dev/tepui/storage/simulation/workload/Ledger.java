@@ -2,8 +2,10 @@ package dev.tepui.storage.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -31,6 +33,10 @@ final class Ledger {
 
     /** {@code attributes} are further members of the item. */
     void add(String attributes) {
+        put(attributes);
+    }
+
+    private void put(String attributes, String... errors) {
         if (scenario.has(Feature.CACHE)) {
             CachedReads.fill(client, table);
         }
@@ -44,14 +50,26 @@ final class Ledger {
                 attributes);
         if (response.isUnknown()) {
             unknown.add(key);
-        } else if (!response.isTransient()) {
-            response.expecting();
+        } else if (!response.isTransient() && response.expecting(errors).isSuccess()) {
             acknowledged.add(key);
         }
     }
 
     void addSome() {
         IntStream.range(0, scenario.loop.random().nextInt(1, 8)).forEach(each -> add(""));
+    }
+
+    void addSomeUnlessDeleted() {
+        IntStream.range(0, scenario.loop.random().nextInt(8)).forEach(each -> put("", "ResourceNotFoundException"));
+    }
+
+    /** Checks that stream records insert each item once. */
+    void checkRecords(List<JsonNode> records, String description) {
+        List<String> keys = records.stream()
+                .map(record -> record.at("/dynamodb/Keys/pk/S").asText())
+                .toList();
+        assertThat(keys).as(description + table).doesNotHaveDuplicates();
+        check(Set.copyOf(keys), description);
     }
 
     SortedSet<String> acknowledged() {

@@ -303,7 +303,7 @@ public final class ReplicaUpdater {
      * changes. Waits briefly for those changes to replicate.
      */
     CompletionStage<Void> checkNotNeeded(Table table) {
-        boolean isSource = table.consumers().replicas().joined().stream()
+        boolean isSource = table.consumers().replicas().receiving().stream()
                 .anyMatch(replica -> !replica.isCopied()
                         && parts.link().contact(replica.region()).reachable());
         if (isSource) {

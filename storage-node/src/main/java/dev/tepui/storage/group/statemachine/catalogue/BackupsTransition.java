@@ -131,7 +131,7 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         return new PlacementTransition(records.group());
     }
 
-    private Reply remove(Command.RemoveBackup remove, ApplyContext step) {
+    Reply remove(Command.RemoveBackup remove, ApplyContext step) {
         Backup backup = records.backup(step.before(), remove.id());
         if (backup == null) {
             return notFound(remove.id());
@@ -140,13 +140,17 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
             return inUse(remove.id());
         }
         endArchive(backup, step);
+        delete(backup, step);
+        incrementVersion(step);
+        return new Reply.BackupIs(backup);
+    }
+
+    void delete(Backup backup, ApplyContext step) {
         records.delete(step.writes(), Entries.BACKUPS, backup.id());
         String owner = owner(backup);
         if (owner != null) {
             records.delete(step.writes(), Entries.OWNERS, owner);
         }
-        incrementVersion(step);
-        return new Reply.BackupIs(backup);
     }
 
     private Reply restart(Command.RestartBackups restart, ApplyContext step) {
@@ -162,7 +166,7 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         return new Reply.TableIs(restarted);
     }
 
-    private void save(Backup backup, ApplyContext step) {
+    void save(Backup backup, ApplyContext step) {
         records.save(step.writes(), backup);
         String owner = owner(backup);
         if (owner != null) {

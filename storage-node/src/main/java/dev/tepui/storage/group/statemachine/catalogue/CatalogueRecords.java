@@ -10,6 +10,7 @@ import dev.tepui.storage.model.catalogue.AttributeListRegistry;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.Kept;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.catalogue.Tenants;
@@ -18,6 +19,7 @@ import dev.tepui.storage.model.encoding.BackupCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.encoding.KeptCodec;
 import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.encoding.ScalingCodec;
 import dev.tepui.storage.model.encoding.StoreLayout;
@@ -119,7 +121,8 @@ public record CatalogueRecords(int group) {
                 changedOrNull == null || changedOrNull.contains(new Bytes(StoreLayout.takeover(group)))
                         ? takeover(view::get)
                         : before.takeover(),
-                after(before.hidden(), Entries.HIDDEN, changes, TableCodec::get));
+                after(before.hidden(), Entries.HIDDEN, changes, TableCodec::get),
+                after(before.kept(), Entries.KEPT, changes, KeptCodec::get));
     }
 
     /** The changed keys (null for all keys) and the view that holds their values. */
@@ -323,9 +326,36 @@ public record CatalogueRecords(int group) {
         save(writes, table);
     }
 
-    void delete(WriteBatch writes, Table table) {
+    /** Replaces a table with a version of it that may have gained or lost its name. */
+    void move(WriteBatch writes, Table before, Table after) {
+        unlink(writes, before);
+        add(writes, after);
+    }
+
+    private void unlink(WriteBatch writes, Table table) {
         writes.delete(Family.CATALOGUE, StoreLayout.tableName(group, table.number()));
         writes.delete(Family.CATALOGUE, key(table));
+    }
+
+    /** Returns the kept table or backup with the given id, or null. */
+    Kept kept(PointView view, String id) {
+        return get(Entries.KEPT, id, view, KeptCodec::get);
+    }
+
+    /** Makes the deletion of the table or backup with the given id final. */
+    public void deleteKept(WriteBatch writes, String id) {
+        delete(writes, Entries.KEPT, id);
+    }
+
+    void save(WriteBatch writes, Kept kept) {
+        writes.put(
+                Family.CATALOGUE,
+                Entries.KEPT.key(group, kept.id()),
+                KeptCodec.put(new BinaryWriter(256), kept).toByteArray());
+    }
+
+    void delete(WriteBatch writes, Table table) {
+        unlink(writes, table);
         if (table.migration() != null) {
             delete(writes, Entries.MIGRATIONS, Integer.toString(table.number()));
         }

@@ -10,9 +10,11 @@ import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.encoding.StoreLayout.Entries;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationChange;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScaledUnits;
 import dev.tepui.storage.model.table.ChangeRejection;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
+import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.InsightsSettings;
 import dev.tepui.storage.model.table.StreamSink;
@@ -49,14 +51,8 @@ public record CatalogueTransition(CatalogueRecords records) {
         }
         boolean sameOwner = declare.resource() != null && declare.resource().equals(table.resource());
         if (table.status() == Table.Status.DELETING) {
-            return sameOwner && endsBackups(definition, table)
-                    ? replace(
-                            table,
-                            new DesiredTable(
-                                    WITHOUT_BACKUPS.applyTo(table.definition()), null, null, null, declare.nowMillis()),
-                            counters,
-                            writes)
-                    : beingDeleted(table);
+            DesiredTable wanted = sameOwner ? endOfWaits(table, declare, counters.poolVersion()) : null;
+            return wanted == null ? beingDeleted(table) : replace(table, wanted, counters, writes);
         }
         // A caller that knows the table's id refers to this exact table: it is retrying the creation or adopting the
         // table.
@@ -83,6 +79,22 @@ public record CatalogueTransition(CatalogueRecords records) {
                                 wanted, declare.sinks(), declare.migration(), declare.resource(), declare.nowMillis()),
                         counters,
                         writes);
+    }
+
+    /** The changes of a declaration that a deletion waits for: no final backup, and fewer or mended sinks; or null. */
+    private static DesiredTable endOfWaits(Table table, Command.DeclareTable declare, int poolVersion) {
+        List<StreamSink> present = Generations.sinks(table);
+        List<StreamSink> sinks = declare.sinks() == null || !PoolFeature.UNDOABLE_DELETIONS.isIn(poolVersion)
+                ? present
+                : present.stream()
+                        .flatMap(sink -> declare.sinks().stream()
+                                .filter(other -> other.name().equals(sink.name())))
+                        .toList();
+        boolean endsBackups = endsBackups(declare.definition(), table);
+        TableDefinition definition = endsBackups ? WITHOUT_BACKUPS.applyTo(table.definition()) : table.definition();
+        return endsBackups || !sinks.equals(present)
+                ? new DesiredTable(definition, sinks, null, null, declare.nowMillis())
+                : null;
     }
 
     /** Returns whether the table is waiting for a final backup that the new definition no longer requires. */
@@ -372,6 +384,13 @@ public record CatalogueTransition(CatalogueRecords records) {
             return new Reply.Rejected(Kind.RESOURCE_IN_USE, "Table is not being deleted: " + table.name());
         }
         records.delete(writes, table);
+        releaseName(table, before, writes);
+        records.save(writes, records.counters(before).next());
+        return new Reply.Done();
+    }
+
+    /** Removes what belongs to a table only while it has its name. */
+    void releaseName(Table table, PointView before, WriteBatch writes) {
         new TenantsTransition(records).count(table, -1, before, writes);
         // What its resource has declared goes with it; others may have made targets for whatever table has the name.
         ScaledUnits.of(table.definition()).stream()
@@ -381,15 +400,13 @@ public record CatalogueTransition(CatalogueRecords records) {
                         && !table.generation().isHidden())
                 .forEach(target ->
                         records.delete(writes, Entries.TARGETS, target.of().text()));
-        records.save(writes, records.counters(before).next());
-        return new Reply.Done();
     }
 
     private static Reply notFound(String name) {
         return new Reply.Rejected(Kind.NOT_FOUND, "Requested resource not found: Table: " + name + " not found");
     }
 
-    private static Reply beingUpdated(Table table) {
+    static Reply beingUpdated(Table table) {
         return new Reply.Rejected(
                 Kind.RESOURCE_IN_USE,
                 "Attempt to change a resource which is still in use: Table is being updated: " + table.name());

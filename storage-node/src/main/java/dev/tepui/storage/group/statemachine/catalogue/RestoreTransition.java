@@ -74,7 +74,8 @@ public record RestoreTransition(CatalogueRecords records, JobsTransition jobs) {
 
     public Reply setSinks(Command.SetReplacedSinks set, ApplyContext step) {
         Table table = records.table(step.before(), set.table());
-        return table != null && table.generation().phase() == Phase.REPLACED
+        return table != null
+                        && (table.generation().phase() == Phase.REPLACED || table.status() == Table.Status.DELETING)
                 ? save(table.withSinks(set.sinks()), step)
                 : notNow(set.table());
     }

@@ -69,6 +69,14 @@ public record SplitTransition(PlacementTransition placements) {
 
     private static boolean isQuiet(Table table) {
         Generation.Phase phase = table.generation().phase();
+        // These states can last for days, and no operation on all groups is in progress meanwhile.
+        boolean isAtRest = table.status() == Table.Status.ACTIVE
+                ? table.generation().isDeleted()
+                : phase == Generation.Phase.DRAINING
+                        && !table.consumers().sinks().all().isEmpty();
+        if (isAtRest) {
+            return table.consumers().areSettled();
+        }
         return table.status() == Table.Status.ACTIVE
                 && (phase == Generation.Phase.CURRENT || phase == Generation.Phase.REPLACED)
                 && table.consumers().areSettled()

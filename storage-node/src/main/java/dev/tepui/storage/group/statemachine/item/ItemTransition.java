@@ -123,7 +123,7 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         TableStatistics statistics =
                 TableStatistics.of(before, shard.group(), write.key().table());
         // Only the transaction that holds its lock gets here with a locked item, and it may finish after the seal.
-        if (!statistics.isOpen() && (statistics.dropped() || !locks.isLocked(before, write.key()))) {
+        if (!statistics.isOpen() && (statistics.lacksItems() || !locks.isLocked(before, write.key()))) {
             return new Reply.NoSuchTable();
         }
         if (statistics.isWriteProtected() && step.cause() != Cause.MIGRATION && !locks.isLocked(before, write.key())) {
@@ -231,50 +231,6 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         if (!after.equals(before)) {
             writes.put(Family.STATISTICS, StoreLayout.statistics(shard.group(), key.table()), after.encode());
         }
-    }
-
-    public Reply seal(Command.SealTable seal, ApplyContext step) {
-        for (int number = seal.table(); number < seal.table() + seal.numbers(); number++) {
-            TableStatistics statistics = TableStatistics.of(step.before(), shard.group(), number);
-            if (statistics.isOpen()) {
-                step.writes()
-                        .put(
-                                Family.STATISTICS,
-                                StoreLayout.statistics(shard.group(), number),
-                                statistics.sealed().encode());
-            }
-        }
-        return new Reply.Done();
-    }
-
-    public Reply drop(Command.DropTable drop, ApplyContext step) {
-        if (TableStatistics.of(step.before(), shard.group(), drop.table()).dropped()) {
-            return new Reply.Done();
-        }
-        for (int number = drop.table(); number < drop.table() + drop.numbers(); number++) {
-            step.writes()
-                    .deleteRange(
-                            Family.ITEMS,
-                            StoreLayout.itemsFrom(number, shard.firstHash()),
-                            StoreLayout.itemsFrom(number, shard.lastHash() + 1));
-            step.writes()
-                    .put(
-                            Family.STATISTICS,
-                            StoreLayout.statistics(shard.group(), number),
-                            TableStatistics.DROPPED.encode());
-        }
-        // A range tombstone slows down every later read, so skip it if there are no item collections.
-        if (drop.numbers() > 1) {
-            step.writes()
-                    .deleteRange(
-                            Family.STATISTICS,
-                            StoreLayout.itemCollectionsFrom(shard.group(), drop.table(), 0),
-                            StoreLayout.statistics(shard.group(), drop.table() + 1));
-        }
-        WrittenRecords.drop(shard.group(), drop.table(), step);
-        changes.drop(step, drop.table());
-        expiries.drop(step, drop.table());
-        return new Reply.Done();
     }
 
     private static byte[] diskKey(ItemKey key) {

@@ -40,6 +40,10 @@ public record TableStatistics(
     public static final TableStatistics DROPPED =
             new TableStatistics(Access.DROPPED, false, 0, 0, null, null, null, null);
 
+    /** Of a deleted table whose streams remain. */
+    public static final TableStatistics EMPTIED =
+            new TableStatistics(Access.EMPTIED, false, 0, 0, null, null, null, null);
+
     private static final int VERSION = 1;
     private static final int SPLIT = 2;
     private static final int STAMPED = 3;
@@ -51,7 +55,9 @@ public record TableStatistics(
         /** There are no items, and writes are rejected. */
         DROPPED(1),
         /** A restore in place has replaced the items: only archiving reads them. From pool version 10. */
-        SEALED(2);
+        SEALED(2),
+        /** The items are dropped, but the change log can be read. */
+        EMPTIED(3);
 
         static final CodeTable<Access> CODES = CodeTable.of(Access.class, access -> access.code);
 
@@ -128,6 +134,11 @@ public record TableStatistics(
 
     public boolean dropped() {
         return access == Access.DROPPED;
+    }
+
+    /** Whether the group has dropped the items, with or without the change log. */
+    public boolean lacksItems() {
+        return access == Access.DROPPED || access == Access.EMPTIED;
     }
 
     /** Whether clients may read and write the items. */

@@ -1,0 +1,54 @@
+package dev.tepui.storage.background.deletion;
+
+import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.catalogue.Kept;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Worker;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Purges the kept tables and backups whose term has ended. Runs on the catalogue's leader. */
+public final class KeptExpiry implements Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptExpiry.class);
+    private static final long PERIOD_MILLIS = 1_000;
+
+    private final PoolMember pool;
+    private final PeriodicTask task;
+
+    public KeptExpiry(PoolMember pool, Scheduler scheduler) {
+        this.pool = pool;
+        task = new PeriodicTask("kept-expiry", PERIOD_MILLIS, scheduler, this::round);
+    }
+
+    @Override
+    public void start() {
+        task.start();
+    }
+
+    @Override
+    public void close() {
+        task.close();
+    }
+
+    private CompletionStage<Void> round() {
+        long now = pool.leads(Replica.CATALOGUE) ? pool.clock().millisOrZero() : 0;
+        CompletionStage<Void> done = CompletableFuture.completedFuture(null);
+        for (Kept kept : pool.tables().current().kept().values()) {
+            if (kept.term().untilMillis() <= now) {
+                Command purge = new Command.Purge(kept.id(), Command.PurgeCause.EXPIRED, now);
+                done = done.thenCompose(before -> pool.groups().write(Replica.CATALOGUE, purge))
+                        .thenAccept(reply -> LOG.info(
+                                "the undo period has ended table={} id={} reply={}",
+                                kept.tableName(),
+                                kept.id(),
+                                reply));
+            }
+        }
+        return done;
+    }
+}
