@@ -26,10 +26,10 @@
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, update, patch, delete]
-# To label and expand volumes, and to delete the PVC of a lost or replaced volume.
+# To label, expand and reattach volumes, and to delete the PVC of a lost or replaced volume.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [get, list, watch, patch, delete]
+  verbs: [get, list, watch, create, patch, delete]
 # Pods are created only as a dry run, to validate a changed template. Patching an annotation refreshes a pod's mounted
 # Secrets. A pod that waits for a lost volume is deleted with its PVC.
 - apiGroups: [""]
@@ -56,8 +56,8 @@
   resources: [customresourcedefinitions]
   resourceNames: [tables.tepui.dev, backups.tepui.dev, storagepools.tepui.dev]
   verbs: [get]
-# To check whether the node of a volume still exists, to label the members' volumes, and to find them after the deletion
-# of their namespace.
+# To check whether the node of a volume still exists, to label the members' volumes, and to keep them after the deletion
+# of their PVCs or namespace.
 - apiGroups: [""]
   resources: [persistentvolumes]
   verbs: [get, list, patch]

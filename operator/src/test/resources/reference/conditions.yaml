@@ -316,6 +316,15 @@ reasons:
     StoragePool: AuthenticationRequired=False
     action: Give the listed clients credentials and permissions, then set `spec.authentication` to `Required`.
     see: security.md#migration-to-required-authentication
+  VolumesKept:
+    StoragePool: VolumesProtected=True
+    action: None.
+  VolumesNotKept:
+    StoragePool: VolumesProtected=False
+    action: >-
+      Allow the operator to get, list and patch PersistentVolumes, or use a storage class with the reclaim policy
+      `Retain`. Replace a member whose PersistentVolume is being deleted.
+    see: pools.md#kept-volumes
   Unrestricted:
     StoragePool: AWSAccessRestricted=False
     action: Set the fields in the message. Without an AWS identity and an S3 object store, no action is needed.
@@ -396,7 +405,7 @@ reasons:
     action: Reattach the volumes that belong to this pool. Delete the other volumes only if you do not need their data.
   DataLost:
     StoragePool: Ready=False, Stalled=True
-    action: Restore the volumes, or recover from the object store.
+    action: Reattach or restore the volumes, or recover from the object store.
     see: total-loss.md#loss-of-all-volumes-in-a-running-cluster
   EarlierDataFound:
     StoragePool: Ready=False, Stalled=True
@@ -660,7 +669,7 @@ events:
   ClaimDiscarded:
     type: Normal
     object: StoragePool
-    meaning: The operator deleted the PVC of a replaced member or a stand-in, or a PVC that never had a volume.
+    meaning: The operator deleted the PVC of a replaced or removed member or of a stand-in, or one that never had a volume.
   DamageFound:
     type: Warning
     object: StoragePool
@@ -687,6 +696,10 @@ events:
     type: Warning
     object: StoragePool
     meaning: The pod of a member that has left the pool cannot terminate, because its node does not respond.
+  VolumesReattached:
+    type: Normal
+    object: StoragePool
+    meaning: The operator gave a new StoragePool the kept volumes of the last pool with its name.
   Retained:
     type: Normal
     object: Table, Backup

@@ -117,10 +117,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, update, patch, delete]
-  # To label and expand volumes, and to delete the PVC of a lost or replaced volume.
+  # To label, expand and reattach volumes, and to delete the PVC of a lost or replaced volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # Pods are created only as a dry run, to validate a changed template. Patching an annotation refreshes a pod's mounted
   # Secrets. A pod that waits for a lost volume is deleted with its PVC.
   - apiGroups: [""]
@@ -180,10 +180,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, update, patch, delete]
-  # To label and expand volumes, and to delete the PVC of a lost or replaced volume.
+  # To label, expand and reattach volumes, and to delete the PVC of a lost or replaced volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # Pods are created only as a dry run, to validate a changed template. Patching an annotation refreshes a pod's mounted
   # Secrets. A pod that waits for a lost volume is deleted with its PVC.
   - apiGroups: [""]

@@ -3,10 +3,12 @@ package dev.tepui.operator;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.operator.apply.FinalizerRemover;
+import dev.tepui.operator.apply.VolumeExpiry;
 import dev.tepui.operator.metrics.BackupMetrics;
 import dev.tepui.operator.metrics.BuildMetrics;
 import dev.tepui.operator.metrics.ResourceMetrics;
 import dev.tepui.operator.observe.NamespaceClaims;
+import dev.tepui.operator.observe.VolumeInventory;
 import dev.tepui.operator.provisioning.ServerCertificate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
@@ -89,6 +91,7 @@ public class OperatorMain implements QuarkusApplication {
     private final Clock clock;
     private final OperatorSettings settings;
     private final ServerCertificate certificate;
+    private final VolumeInventory volumes;
 
     public OperatorMain(
             Operator operator,
@@ -98,7 +101,8 @@ public class OperatorMain implements QuarkusApplication {
             ApplicationConfig application,
             Clock clock,
             OperatorSettings settings,
-            ServerCertificate certificate) {
+            ServerCertificate certificate,
+            VolumeInventory volumes) {
         this.operator = operator;
         this.client = client;
         this.claims = claims;
@@ -107,6 +111,7 @@ public class OperatorMain implements QuarkusApplication {
         this.clock = clock;
         this.settings = settings;
         this.certificate = certificate;
+        this.volumes = volumes;
     }
 
     /** Starts Quarkus, which calls {@link #run}. */
@@ -156,6 +161,7 @@ public class OperatorMain implements QuarkusApplication {
             return NOT_STARTED;
         }
         registerMetrics();
+        new VolumeExpiry(client, volumes, clock).start(settings.pool().refresh());
         // Runs on every replica, because storage nodes may call any of them.
         settings.provisioningTlsUrl().map(URI::create).map(URI::getHost).ifPresent(certificate::startRenewal);
         LOG.infof("started the controllers url=%s", client.getMasterUrl());

@@ -15,6 +15,7 @@ import dev.tepui.operator.apply.TableApplier;
 import dev.tepui.operator.apply.TableResources;
 import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.apply.TlsApplier;
+import dev.tepui.operator.apply.VolumeProtector;
 import dev.tepui.operator.backup.BackupSettings;
 import dev.tepui.operator.certificate.Certificates;
 import dev.tepui.operator.desired.DefaultGrowth;
@@ -33,6 +34,7 @@ import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.DefaultSharedPool;
 import dev.tepui.operator.observe.KeptObserver;
 import dev.tepui.operator.observe.NamespaceClaims;
+import dev.tepui.operator.observe.PoolContentObserver;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.PoolTables;
 import dev.tepui.operator.observe.ResourceRename;
@@ -41,6 +43,7 @@ import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.TenantObserver;
 import dev.tepui.operator.observe.TokenIssuer;
+import dev.tepui.operator.observe.VolumeInventory;
 import dev.tepui.operator.pool.ClientAccess;
 import dev.tepui.operator.pool.PoolReconciler;
 import dev.tepui.operator.pool.Sharing;
@@ -189,8 +192,28 @@ public class Wiring {
 
     @Produces
     @Singleton
-    PoolObserver poolObserver(NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, Clock clock) {
-        return new PoolObserver(nodes, tokens, claims, clock);
+    PoolObserver poolObserver(
+            NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, VolumeInventory volumes, Clock clock) {
+        return new PoolObserver(nodes, tokens, claims, volumes, clock);
+    }
+
+    @Produces
+    @Singleton
+    VolumeInventory volumeInventory(KubernetesClient client, OperatorSettings settings, Clock clock) {
+        return new VolumeInventory(client, settings.pool().refresh(), clock);
+    }
+
+    @Produces
+    @Singleton
+    PoolContentObserver poolContents(NodeClient nodes, AdminTokens tokens, OperatorSettings settings, Clock clock) {
+        return new PoolContentObserver(nodes, tokens, settings.pool().refresh(), clock);
+    }
+
+    @Produces
+    @Singleton
+    VolumeProtector volumeProtector(
+            KubernetesClient client, VolumeInventory volumes, PoolContentObserver contents, OperatorSettings settings) {
+        return new VolumeProtector(client, volumes, contents, settings.undoPeriod());
     }
 
     @Produces

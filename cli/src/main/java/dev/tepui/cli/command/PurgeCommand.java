@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
         name = "purge",
         description = "Deletes kept data now, so that its deletion can no longer be undone.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {PurgeKeptCommand.OfTable.class, PurgeKeptCommand.OfBackup.class})
+        subcommands = {PurgeKeptCommand.OfTable.class, PurgeKeptCommand.OfBackup.class, PurgeVolumesCommand.class})
 final class PurgeCommand {}

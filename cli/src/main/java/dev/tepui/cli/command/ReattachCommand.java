@@ -4,6 +4,7 @@ import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.Reattachment;
+import dev.tepui.crd.volume.VolumeRetention;
 import dev.tepui.crd.volume.VolumeSelection;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -19,12 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reattach",
         description = {
-            "Reattaches the retained volumes of a pool whose namespace was deleted.",
+            "Reattaches the retained volumes of a pool whose namespace or PVCs were deleted.",
             "Selects each member's last volume, and creates the namespace and the PVCs. Apply the manifests afterwards."
         })
 final class ReattachCommand extends ClusterCommand {
-    private static final String RESERVE = "{\"spec\":{\"claimRef\":{\"uid\":null,\"resourceVersion\":null}}}";
-
     @Parameters(arity = "0..1", paramLabel = POOL, description = "The name of the StoragePool. Defaults to 'default'.")
     private String name = Names.DEFAULT_POOL;
 
@@ -57,8 +56,10 @@ final class ReattachCommand extends ClusterCommand {
                     .create();
         }
         for (PersistentVolume volume : detached) {
-            client.persistentVolumes().withName(Names.of(volume)).patch(PatchContext.of(PatchType.JSON_MERGE), RESERVE);
-            if (selection.pool().isPresent()) {
+            client.persistentVolumes()
+                    .withName(Names.of(volume))
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), new VolumeRetention(volume).reservation());
+            if (selection.pool().isPresent() && reattachment.claimOf(volume).isEmpty()) {
                 client.resource(selection.claimFor(volume, Names.claimLabels(name)))
                         .create();
             }

@@ -9,8 +9,10 @@ import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.kept.KeptList;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.volume.VolumeLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;
@@ -181,6 +183,11 @@ public final class Cluster implements AutoCloseable {
                 .map(list -> list.select(selection))
                 .filter(list -> !list.entries().isEmpty())
                 .toList();
+    }
+
+    /** The PersistentVolumes of all namespaces whose retention an operator manages. */
+    public List<PersistentVolume> managedVolumes() {
+        return client.persistentVolumes().withLabel(VolumeLabels.CONTENT).list().getItems();
     }
 
     /** The pods of a pool's members, ordered by name. */

@@ -45,7 +45,7 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
         return table.text();
     }
 
-    /** The selected volumes that have no PVC yet. Throws if any volume cannot be reattached. */
+    /** The selected volumes that are not bound to their PVC yet. Throws if any volume cannot be reattached. */
     public List<PersistentVolume> detached() {
         if (!selection.ambiguous().isEmpty()) {
             throw new CommandException("Cannot determine the last volume of " + String.join(", ", selection.ambiguous())
@@ -58,23 +58,46 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
         return selection.selected().stream().filter(this::lacksClaim).toList();
     }
 
+    /** The PVC that has the name of a volume's last one. */
+    public Optional<PersistentVolumeClaim> claimOf(PersistentVolume volume) {
+        return claims.stream()
+                .filter(claim -> Names.of(claim).equals(VolumeSelection.claimOf(volume)))
+                .findFirst();
+    }
+
+    private boolean isDisplaced(PersistentVolume volume) {
+        return claims.stream().anyMatch(claim -> VolumeSelection.isDisplaced(volume, claim));
+    }
+
     private boolean lacksClaim(PersistentVolume volume) {
+        if (isDisplaced(volume)) {
+            return true;
+        }
         String name = VolumeSelection.claimOf(volume);
-        Optional<PersistentVolumeClaim> found =
-                claims.stream().filter(claim -> Names.of(claim).equals(name)).findFirst();
+        Optional<PersistentVolumeClaim> found = claimOf(volume);
         if (found.filter(PersistentVolumeClaim::isMarkedForDeletion).isPresent()) {
             throw new CommandException("The PVC " + name + " is still being deleted. Retry when it is gone.");
         }
-        if (found.filter(claim -> !Names.of(volume).equals(claim.getSpec().getVolumeName()))
-                .isPresent()) {
+        if (found.filter(claim -> !VolumeSelection.names(claim, volume)).isPresent()) {
             throw new CommandException("The PVC " + name + " exists with another volume. If you do not need the data of"
                     + " the present pool, delete its namespace, and retry.");
         }
         return found.isEmpty();
     }
 
-    /** Sentences about the manifests to apply, and about the members without a volume. */
+    /** Sentences about the PVCs to delete or the manifests to apply, and about the members without a volume. */
     public String nextStep() {
+        List<PersistentVolumeClaim> empty = selection.selected().stream()
+                .filter(this::isDisplaced)
+                .flatMap(volume -> claimOf(volume).stream())
+                .toList();
+        if (!empty.isEmpty()) {
+            return "The members get them when you delete their new PVCs, from which they have never served:\n  kubectl delete --namespace "
+                    + empty.getFirst().getMetadata().getNamespace()
+                    + empty.stream()
+                            .map(claim -> " pvc/" + Names.of(claim) + " pod/" + VolumeLabels.podOf(claim))
+                            .collect(Collectors.joining());
+        }
         return selection
                 .pool()
                 .map(this::nextStep)

@@ -72,6 +72,28 @@ final class FakeKubernetes implements AutoCloseable {
                 SECRETS, JSON.valueToTree(Map.of("metadata", Map.of("resourceVersion", "1"), "items", List.of())));
     }
 
+    /** Adds a PersistentVolume that the operator has set to outlive its PVC for a week. */
+    void putVolume(String name, String namespace, String content, String phase) {
+        String volumes = "/api/v1/persistentvolumes";
+        ObjectNode volume = (ObjectNode)
+                new KubernetesSerialization().unmarshal("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata:
+                  name: %1$s
+                  resourceVersion: "%1$s-1"
+                  labels: {tepui.dev/pool: default, tepui.dev/content: %3$s}
+                  annotations: {tepui.dev/undo-period: PT168H, tepui.dev/reclaim-policy: Delete}
+                spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: %2$s, name: data-%1$s}}
+                status: {phase: %4$s, lastPhaseTransitionTime: "2026-12-20T10:00:00Z"}
+                """.formatted(name, namespace, content, phase), JsonNode.class);
+        resources
+                .computeIfAbsent(volumes, list -> JSON.createObjectNode())
+                .withArray("/items")
+                .add(volume);
+        resources.put(volumes + "/" + name, volume);
+    }
+
     /** @param path the plural of the kind and the name, as in {@code tables/orders} */
     ObjectNode put(String path, String yaml) {
         ObjectNode resource = (ObjectNode) new KubernetesSerialization().unmarshal(yaml, JsonNode.class);

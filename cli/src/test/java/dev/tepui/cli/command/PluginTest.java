@@ -141,6 +141,29 @@ class PluginTest {
     }
 
     @Test
+    void shouldListAndPurgeOnlyTheReleasedVolumesOfTheNamespace() {
+        kubernetes.putKept(new KeptList("default", List.of()));
+        kubernetes.putVolume("one", "shop", "Tables", "Released");
+        kubernetes.putVolume("two", "shop", "Protected", "Released");
+        kubernetes.putVolume("bound", "shop", "Tables", "Bound");
+        kubernetes.putVolume("foreign", "other", "Tables", "Released");
+
+        assertThat(run("", "kept").out())
+                .hasLineCount(3)
+                .containsSubsequence("data-one", UNTIL, "data-two", "you purge it");
+        assertThat(run("yes", "purge volumes default").code()).isEqualTo(1);
+        assertThat(run("", "purge volumes other --yes").code()).isEqualTo(1);
+        assertThat(kubernetes.writes()).isEmpty();
+
+        assertThat(run("default", "purge volumes default").code()).isZero();
+        assertThat(kubernetes.writes())
+                .allMatch(patch -> patch.contains("\"persistentVolumeReclaimPolicy\":\"Delete\""))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("one-1"),
+                        second -> assertThat(second).contains("two-1"));
+    }
+
+    @Test
     void shouldShowWhatTheUserMayRead() {
         Result result = run("", "status");
 

@@ -24,11 +24,11 @@ class ReattachmentTest {
     void shouldSelectTheLastVolumeOfEachMemberOfTheLastPool() {
         add("replaced", "a-0", "new", 1, "Superseded");
         add("kept", "a-0", "new", 2, "InUse");
-        add("joining", "a-0", "new", 3, "Joining");
+        add("still empty", "a-0", "new", 3, "Joining");
         add("moved", "c-0", "new", 1, "InUse");
         add("earlier", "x-0", "old", 7, "InUse");
 
-        assertThat(detached(null)).containsExactly("joining");
+        assertThat(detached(null)).containsExactly("kept");
         assertThat(reattachment(null, List.of()).nextStep())
                 .isEqualTo("These members get new volumes: db-x-0. Apply the StoragePool with the zones a, x, and the"
                         + " Tables.");
@@ -54,6 +54,21 @@ class ReattachmentTest {
                 .hasMessageContaining("another volume");
     }
 
+    @Test
+    void shouldDisplaceOnlyAClaimFromWhichTheMemberHasNeverServed() {
+        add("own", "a-0", "new", 1, "InUse");
+        volumes.getFirst().getMetadata().getLabels().put("tepui.dev/content", "Tables");
+        volumes.getFirst().getSpec().setPersistentVolumeReclaimPolicy("Retain");
+        PersistentVolumeClaim other = claim("other");
+        Reattachment reattachment = reattachment(null, List.of(other));
+
+        assertThat(reattachment.detached()).isEqualTo(volumes);
+        assertThat(reattachment.nextStep()).endsWith("kubectl delete --namespace shop pvc/data-db-a-0 pod/db-a-0");
+
+        other.getMetadata().getLabels().put("tepui.dev/volume-state", "InUse");
+        assertThatThrownBy(reattachment::detached).hasMessageContaining("another volume");
+    }
+
     private List<String> detached(String poolId) {
         return reattachment(poolId, List.of()).detached().stream()
                 .map(Names::of)
@@ -66,7 +81,8 @@ class ReattachmentTest {
 
     private static PersistentVolumeClaim claim(String volume) {
         return YAML.unmarshal(
-                "metadata: {name: data-db-a-0}\nspec: {volumeName: " + volume + "}", PersistentVolumeClaim.class);
+                "metadata: {name: data-db-a-0, namespace: shop}\nspec: {volumeName: " + volume + "}",
+                PersistentVolumeClaim.class);
     }
 
     private void add(String name, String member, String poolId, int generation, String state) {

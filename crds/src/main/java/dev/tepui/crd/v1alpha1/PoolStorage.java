@@ -41,6 +41,9 @@ public record PoolStorage(
     /** Volumes are kept. */
     public static final String RETAIN = "Retain";
 
+    /** Volumes are deleted. */
+    public static final String DELETE = "Delete";
+
     /** A member whose volume is lost gets a new one. */
     public static final String REBUILD = "Rebuild";
 

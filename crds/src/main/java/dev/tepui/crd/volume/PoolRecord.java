@@ -1,10 +1,12 @@
 package dev.tepui.crd.volume;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolZone;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +21,16 @@ import java.util.stream.Stream;
  *
  * @param epochMillis when it was written; the newest record of a pool applies
  * @param standIn the pod of the stand-in; null if there is none
+ * @param spec the JSON of the spec if the operator has created the StoragePool, which then has no manifest; or null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record PoolRecord(long epochMillis, String poolID, int cells, String standIn, PoolMembership membership) {
+public record PoolRecord(
+        long epochMillis,
+        String poolID,
+        int cells,
+        String standIn,
+        PoolMembership membership,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String spec) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns the record of a PVC or PersistentVolume; empty if it has none, or an edit has made it invalid. */
@@ -41,13 +50,28 @@ public record PoolRecord(long epochMillis, String poolID, int cells, String stan
         return records.max(Comparator.comparingLong(PoolRecord::epochMillis));
     }
 
+    /** The value of {@link #spec} for a spec. */
+    public static String encode(StoragePoolSpec spec) {
+        return JSON.valueToTree(spec).toString();
+    }
+
+    /** Empty if the pool had a manifest, or an edit has made the spec invalid. */
+    public Optional<StoragePoolSpec> decodeSpec() {
+        try {
+            return Optional.ofNullable(spec == null ? null : JSON.readValue(spec, StoragePoolSpec.class));
+        } catch (JsonProcessingException invalid) {
+            return Optional.empty();
+        }
+    }
+
     public String toJson() {
         return JSON.valueToTree(this).toString();
     }
 
     /** Whether both records differ only in their time. */
     public boolean hasContentOf(PoolRecord other) {
-        return equals(new PoolRecord(epochMillis, other.poolID, other.cells, other.standIn, other.membership));
+        return equals(
+                new PoolRecord(epochMillis, other.poolID, other.cells, other.standIn, other.membership, other.spec));
     }
 
     /** The pods of all members, including those that a change adds. */

@@ -25,6 +25,29 @@ public final class VolumeLabels {
     /** An annotation with a {@link PoolRecord}, on the volumes of the first cell. */
     public static final String RECORD = "tepui.dev/pool-record";
 
+    /** On a PersistentVolume: a {@link Content}. */
+    public static final String CONTENT = "tepui.dev/content";
+
+    /** An annotation of a PersistentVolume: how long it outlives its PVC, as an ISO 8601 duration. */
+    public static final String UNDO_PERIOD = "tepui.dev/undo-period";
+
+    /** An annotation of a PersistentVolume: the reclaim policy that the operator has replaced with Retain. */
+    public static final String RECLAIM_POLICY = "tepui.dev/reclaim-policy";
+
+    /** What a pool holds, in ascending order of retention. The names are the values of the label. */
+    public enum Content {
+        /** The pool has never had a table. */
+        Empty,
+        /** The pool has or had tables, so it may keep deleted ones. */
+        Tables,
+        /** The pool has a protected or retained table. */
+        Protected;
+
+        public Content atLeast(Content other) {
+            return compareTo(other) < 0 ? other : this;
+        }
+    }
+
     /** Whether the pool needs a volume. The names are the values of the label. */
     public enum State {
         /** Its member has not been ready yet, but may hold replicas. */

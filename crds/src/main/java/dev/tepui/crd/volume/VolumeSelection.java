@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Selects the PersistentVolumes that the members of a pool had when their namespace was deleted.
+ * Selects the PersistentVolumes that the members of a pool had when their PVCs or their namespace were deleted.
  *
  * @param name the name of the pool
  * @param pool the newest record on the volumes; empty if the operator has not labelled them
@@ -33,9 +33,13 @@ public record VolumeSelection(
         List<PersistentVolume> others,
         List<String> ambiguous) {
 
-    /** A PVC has one volume at a time, so its last unlabelled volume is the one whose phase changed last. */
-    private static final Comparator<PersistentVolume> AGE = Comparator.<PersistentVolume>comparingInt(
-                    VolumeLabels::generation)
+    /**
+     * A later volume that has never served is empty if the PVCs of a running pool were deleted. A PVC has one volume at
+     * a time, so its last unlabelled volume is the one whose phase changed last.
+     */
+    private static final Comparator<PersistentVolume> AGE = Comparator.<PersistentVolume, Boolean>comparing(
+                    volume -> VolumeLabels.hasState(volume, VolumeLabels.State.InUse))
+            .thenComparingInt(VolumeLabels::generation)
             .thenComparing(volume -> isLabelled(volume) ? Instant.EPOCH : releaseTime(volume));
 
     /** @param poolId null for the pool that has used the name last */
@@ -82,6 +86,27 @@ public record VolumeSelection(
 
     private static boolean isLabelled(PersistentVolume volume) {
         return VolumeLabels.get(volume, VolumeLabels.POOL_ID) != null;
+    }
+
+    /** Whether the PVC of a volume is or was in a namespace. */
+    public static boolean isIn(String namespace, PersistentVolume volume) {
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        return claim != null && namespace.equals(claim.getNamespace());
+    }
+
+    /** Whether a PVC has or requests a volume. */
+    public static boolean names(PersistentVolumeClaim claim, PersistentVolume volume) {
+        return volume.getMetadata().getName().equals(claim.getSpec().getVolumeName());
+    }
+
+    /** Whether a StatefulSet has replaced the PVC of a kept volume with one from which the member has never served. */
+    public static boolean isDisplaced(PersistentVolume volume, PersistentVolumeClaim claim) {
+        String poolId = VolumeLabels.get(claim, VolumeLabels.POOL_ID);
+        return claimOf(volume).equals(claim.getMetadata().getName())
+                && !names(claim, volume)
+                && new VolumeRetention(volume).isKept()
+                && !VolumeLabels.hasState(claim, VolumeLabels.State.InUse)
+                && (poolId == null || poolId.equals(VolumeLabels.get(volume, VolumeLabels.POOL_ID)));
     }
 
     /** The name of the PVC that a volume was bound to. */
@@ -131,17 +156,16 @@ public record VolumeSelection(
     private static Map<String, String> own(Map<String, String> entries) {
         Map<String, String> own = new TreeMap<>(entries);
         own.keySet().removeIf(key -> !key.startsWith("tepui.dev/"));
+        own.keySet().removeAll(List.of(VolumeLabels.CONTENT, VolumeLabels.UNDO_PERIOD, VolumeLabels.RECLAIM_POLICY));
         return own;
     }
 
     private static boolean belongsTo(PersistentVolume volume, String namespace, String pool) {
-        ObjectReference claim = volume.getSpec().getClaimRef();
         String label = VolumeLabels.get(volume, VolumeLabels.POOL);
-        return claim != null
-                && namespace.equals(claim.getNamespace())
+        return isIn(namespace, volume)
                 && !volume.isMarkedForDeletion()
                 && (label == null || label.equals(pool))
-                && VolumeLabels.claimPattern(pool).matcher(claim.getName()).matches();
+                && VolumeLabels.claimPattern(pool).matcher(claimOf(volume)).matches();
     }
 
     private static Instant releaseTime(PersistentVolume volume) {

@@ -154,7 +154,7 @@ class ChartTest {
                         "core secrets " + full,
                         "policy poddisruptionbudgets " + full,
                         "networking.k8s.io networkpolicies " + full,
-                        "core persistentvolumeclaims get,list,watch,patch,delete",
+                        "core persistentvolumeclaims get,list,watch,create,patch,delete",
                         "core pods get,create,patch,delete",
                         "core namespaces get",
                         "apiextensions.k8s.io customresourcedefinitions get",

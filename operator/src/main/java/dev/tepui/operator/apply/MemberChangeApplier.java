@@ -22,10 +22,11 @@ import org.jboss.logging.Logger;
 record MemberChangeApplier(NodeClient nodes, ObservedPool observed, Context<StoragePool> context) {
     private static final Logger LOG = Logger.getLogger(MemberChangeApplier.class);
 
-    /** Returns the events to record. */
-    List<Notice> perform(MemberChangePlan.Step step) {
+    /** Also deletes the PVCs of removed members. Returns the events to record. */
+    List<Notice> perform(MemberChangePlan.Step step, List<PersistentVolumeClaim> superseded) {
         KubernetesClient client = context.getClient();
         List<Notice> notices = new ArrayList<>();
+        superseded.forEach(claim -> tryDelete(claim, notices));
         switch (step) {
             case MemberChangePlan.Wait wait -> {}
             case MemberChangePlan.Move(var members) -> {

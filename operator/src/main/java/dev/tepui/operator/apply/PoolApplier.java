@@ -121,7 +121,7 @@ public final class PoolApplier {
         plan.stalledPods().forEach(pod -> replace(pod, PoolNames.of(observed.pool()), context.getClient()));
         observed.access().ifPresent(members -> pushSettings(plan, members));
         List<Notice> notices = new MemberChangeApplier(nodes, observed, context)
-                .perform(plan.change().step());
+                .perform(plan.change().step(), plan.superseded());
         plan.recovery()
                 .plan()
                 .ifPresent(confirmed -> recover(confirmed, plan.recovery().recipients(), observed));

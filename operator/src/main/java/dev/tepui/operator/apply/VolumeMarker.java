@@ -47,15 +47,20 @@ record VolumeMarker(KubernetesClient client) {
 
     private void patch(Resource<?> object, VolumeMark.Patch patch) {
         Map<String, Object> metadata = Map.of("labels", patch.labels(), "annotations", patch.annotations());
+        merge(object, Map.of("metadata", metadata), client);
+    }
+
+    /** Writes a JSON merge patch, unless the object has been deleted. */
+    static void merge(Resource<?> object, Map<String, Object> patch, KubernetesClient client) {
         try {
             object.patch(
                     PatchContext.of(PatchType.JSON_MERGE),
-                    client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+                    client.getKubernetesSerialization().asJson(patch));
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
-            LOG.debugf("skipping the labels of a deleted volume name=%s", patch.name());
+            LOG.debugf("skipping the patch of a deleted object reason=%s", e.getMessage());
         }
     }
 }

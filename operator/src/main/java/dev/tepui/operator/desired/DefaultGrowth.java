@@ -40,7 +40,7 @@ public record DefaultGrowth(int maxCells, Optional<Quantity> maxVolumeSize) {
         template.setStorage(new PoolStorage(
                 storage.size(),
                 storage.storageClassName(),
-                keepsWhenScaled ? storage.whenScaled() : "Delete",
+                keepsWhenScaled ? storage.whenScaled() : PoolStorage.DELETE,
                 storage.whenLost(),
                 storage.growth() == null
                         ? new PoolStorageGrowth(limit, AT_USED_PERCENT, BY_PERCENT)

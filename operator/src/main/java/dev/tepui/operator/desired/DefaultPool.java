@@ -92,12 +92,6 @@ public final class DefaultPool {
      */
     public static StoragePool of(
             String namespace, StoragePoolSpec template, List<String> clusterZones, int clusterNodes) {
-        StoragePool pool = new StoragePool();
-        pool.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(namespace)
-                .withName(PoolNames.DEFAULT_POOL)
-                .withLabels(Map.of(Labels.MANAGED_BY, Labels.OPERATOR))
-                .build());
         ObjectNode fields = JSON.valueToTree(template);
         if (template.getZones() == null) {
             List<PoolZone> zones = clusterZones.stream()
@@ -109,7 +103,7 @@ public final class DefaultPool {
                 fields.putPOJO("zones", zones);
             } else if (clusterNodes >= CellSpreading.ZONES) {
                 fields.putPOJO("zones", CellSpreading.onAnyNode(CellSpreading.ZONES));
-                CellSpreading.spread(fields, Labels.HOSTNAME, PoolNames.of(pool));
+                CellSpreading.spread(fields, Labels.HOSTNAME, new PoolNames(namespace, PoolNames.DEFAULT_POOL));
             } else {
                 fields.putPOJO("zones", CellSpreading.onAnyNode(1));
                 if (fields.at("/autoscaling/selfManaged").asBoolean()) {
@@ -121,6 +115,17 @@ public final class DefaultPool {
         if (spec.getObjectStore() != null) {
             spec.setObjectStore(ObjectStoreAccess.confined(spec.getObjectStore(), namespace));
         }
+        return withSpec(namespace, spec);
+    }
+
+    /** The default pool with a complete spec, such as that of an earlier default pool. */
+    public static StoragePool withSpec(String namespace, StoragePoolSpec spec) {
+        StoragePool pool = new StoragePool();
+        pool.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(namespace)
+                .withName(PoolNames.DEFAULT_POOL)
+                .withLabels(Map.of(Labels.MANAGED_BY, Labels.OPERATOR))
+                .build());
         pool.setSpec(spec);
         pool.setStatus(null);
         return pool;

@@ -1,6 +1,5 @@
 package dev.tepui.operator.desired;
 
-import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
@@ -52,7 +51,6 @@ public final class StandIn {
                 .editSpec()
                 .withReplicas(Math.min(1, zone.getSpec().getReplicas()))
                 .withNewOrdinals(PoolShape.STAND_IN_ORDINAL)
-                .withNewPersistentVolumeClaimRetentionPolicy(PoolStorage.RETAIN, PoolStorage.RETAIN)
                 .editSelector()
                 .addToMatchLabels(Labels.ZONE, PoolShape.STAND_IN)
                 .endSelector()

@@ -55,14 +55,8 @@ final class StorageNodeStatefulSet {
                 .withNewUpdateStrategy()
                 .withType("RollingUpdate")
                 .endUpdateStrategy()
-                .withNewPersistentVolumeClaimRetentionPolicy()
-                .withWhenDeleted("Retain")
-                // Hibernation must keep the volumes, unlike the removal of members.
-                .withWhenScaled(
-                        hibernated
-                                ? PoolStorage.RETAIN
-                                : pool.getSpec().getStorage().whenScaled())
-                .endPersistentVolumeClaimRetentionPolicy()
+                // Any tool may scale or delete a StatefulSet, so only the operator deletes PVCs.
+                .withNewPersistentVolumeClaimRetentionPolicy(PoolStorage.RETAIN, PoolStorage.RETAIN)
                 .withNewSelector()
                 .withMatchLabels(Labels.selectorOfZone(names, zone.name()))
                 .endSelector()

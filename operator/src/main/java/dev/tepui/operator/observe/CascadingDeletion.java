@@ -47,7 +47,7 @@ final class CascadingDeletion {
                 : includes(backup, client);
     }
 
-    private static boolean isNamespaceDeleted(HasMetadata resource, KubernetesClient client) {
+    static boolean isNamespaceDeleted(HasMetadata resource, KubernetesClient client) {
         Namespace namespace = client.namespaces()
                 .withName(resource.getMetadata().getNamespace())
                 .get();

@@ -58,7 +58,7 @@ public final class CredentialsObserver {
         return secrets(StoragePool.class, context, secret -> TenantObserver.poolsFor(secret, context));
     }
 
-    /** Triggers a pool when the references of its Tables change, and when a tenant's Table comes or goes. */
+    /** Triggers a pool when a Table is created, when its references or protection change, and when a tenant's goes. */
     public static InformerEventSource<Table, StoragePool> tablesOfPools(EventSourceContext<StoragePool> context) {
         return new InformerEventSource<>(
                 InformerEventSourceConfiguration.from(Table.class, StoragePool.class)
@@ -66,11 +66,10 @@ public final class CredentialsObserver {
                                 TableObserver.poolOf(table).name(),
                                 TableObserver.poolOf(table).namespace())))
                         .withPrimaryToSecondaryMapper((StoragePool pool) -> Set.of())
-                        .withOnAddFilter(table -> !SecretReference.of(table).isEmpty()
-                                || Tenancy.of(table).isTenant())
                         .withOnUpdateFilter(
                                 (now, before) -> !SecretReference.of(now).equals(SecretReference.of(before))
-                                        || !Tenancy.of(now).equals(Tenancy.of(before)))
+                                        || !Tenancy.of(now).equals(Tenancy.of(before))
+                                        || PoolContent.ofResource(now) != PoolContent.ofResource(before))
                         .withOnDeleteFilter((table, stateUnknown) ->
                                 !SecretReference.of(table).isEmpty()
                                         || Tenancy.of(table).isTenant())

@@ -2,16 +2,16 @@ package dev.tepui.operator.observe;
 
 import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.Content;
 import dev.tepui.crd.volume.VolumeLabels.State;
+import dev.tepui.crd.volume.VolumeRetention;
 import dev.tepui.crd.volume.VolumeSelection;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,33 +24,18 @@ import java.util.stream.Stream;
  *
  * @param object the kind and name of its PVC, or of the PersistentVolume if that has no PVC
  * @param released whether its PVC was deleted, so that a new PVC of the same name would get another volume
+ * @param kept whether the operator keeps it, so that the deletion of its PVC can be undone
  * @param pool the newest record on the pool's volumes; empty if an earlier release has left them
  */
-public record DataVolume(String object, String zone, int cell, boolean released, Optional<PoolRecord> pool) {
+public record DataVolume(
+        String object, String zone, int cell, boolean released, boolean kept, Optional<PoolRecord> pool) {
 
     /**
-     * Finds the volumes of a pool, ordered by PVC name. It bypasses the caches, because an informer that lags would
-     * report that there are none.
+     * Finds the volumes of a pool, ordered by PVC name. A volume that a member would mount hides the released volumes
+     * that the member had before. Volumes that are superseded, or that the pool's record does not need, are omitted.
      *
-     * @param created when the StoragePool was created. A released volume that is younger was discarded empty, when the
-     *     spec was corrected
-     */
-    static List<DataVolume> find(PoolNames pool, Instant created, KubernetesClient client) {
-        return among(
-                pool,
-                created,
-                client.persistentVolumeClaims()
-                        .inNamespace(pool.namespace())
-                        .list()
-                        .getItems(),
-                PersistentVolumes.ifPermitted(() -> PersistentVolumes.list(volume -> isIn(pool, volume), client))
-                        .orElse(List.of()));
-    }
-
-    /**
-     * A volume that a member would mount hides the released volumes that the member had before. Volumes that are
-     * superseded, or that the pool's record does not need, are omitted.
-     *
+     * @param created when the StoragePool was created. A released volume that is younger and has no pool's ID was
+     *     discarded empty, when the spec was corrected
      * @param volumes the PersistentVolumes whose claim reference is in the pool's namespace
      */
     public static List<DataVolume> among(
@@ -80,14 +65,22 @@ public record DataVolume(String object, String zone, int cell, boolean released,
                 .forEach(claim -> found.remove(claim.getMetadata().getName()));
         for (PersistentVolumeClaim claim : filled) {
             String name = claim.getMetadata().getName();
-            found.compute(name, (same, volume) -> of(pool, name, claim, newest).orElse(null));
+            Optional<DataVolume> displaced = retained.stream()
+                    .filter(volume -> isDisplacedBy(claim, volume))
+                    .flatMap(volume -> of(pool, name, volume, newest).stream())
+                    .map(DataVolume::asReleased)
+                    .findFirst();
+            found.compute(
+                    name,
+                    (same, volume) ->
+                            displaced.or(() -> of(pool, name, claim, newest)).orElse(null));
         }
         return List.copyOf(found.values());
     }
 
-    private static boolean isIn(PoolNames pool, PersistentVolume volume) {
-        ObjectReference claim = volume.getSpec().getClaimRef();
-        return claim != null && pool.namespace().equals(claim.getNamespace());
+    /** After its PVC was deleted, a member gets an empty volume, which has the data only once it has served. */
+    private static boolean isDisplacedBy(PersistentVolumeClaim claim, PersistentVolume volume) {
+        return VolumeSelection.isDisplaced(volume, claim) && VolumeLabels.hasState(volume, State.InUse);
     }
 
     private static boolean isReleased(HasMetadata object) {
@@ -98,8 +91,10 @@ public record DataVolume(String object, String zone, int cell, boolean released,
     private static boolean isRetained(PersistentVolume volume, Instant created) {
         boolean discarded = volume.isMarkedForDeletion()
                 || isReleased(volume)
-                        && Instant.parse(volume.getMetadata().getCreationTimestamp())
-                                .isAfter(created);
+                        && (new VolumeRetention(volume).content().equals(Optional.of(Content.Empty))
+                                || VolumeLabels.get(volume, VolumeLabels.POOL_ID) == null
+                                        && Instant.parse(volume.getMetadata().getCreationTimestamp())
+                                                .isAfter(created));
         return !discarded && "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
     }
 
@@ -154,6 +149,15 @@ public record DataVolume(String object, String zone, int cell, boolean released,
         return Optional.of(VolumeLabels.claimPattern(pool.name()).matcher(claim))
                 .filter(name -> isNeeded && name.matches())
                 .map(name -> new DataVolume(
-                        description, name.group(1), Integer.parseInt(name.group(2)), isReleased(object), newest));
+                        description,
+                        name.group(1),
+                        Integer.parseInt(name.group(2)),
+                        isReleased(object),
+                        object instanceof PersistentVolume volume && new VolumeRetention(volume).isKept(),
+                        newest));
+    }
+
+    private DataVolume asReleased() {
+        return new DataVolume(object, zone, cell, true, kept, pool);
     }
 }

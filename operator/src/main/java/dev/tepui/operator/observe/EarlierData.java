@@ -1,8 +1,11 @@
 package dev.tepui.operator.observe;
 
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.naming.PoolNames;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The evidence that a pool without a StoragePool has held data. Its Secrets and StatefulSets are no evidence: they hold
@@ -27,6 +30,11 @@ public record EarlierData(List<DataVolume> volumes, List<String> tables) {
                         .map(table -> table.getMetadata().getName())
                         .sorted()
                         .toList());
+    }
+
+    /** The last spec of the pool, if the operator had created it. */
+    public Optional<StoragePoolSpec> spec() {
+        return volumes.stream().findFirst().flatMap(DataVolume::pool).flatMap(PoolRecord::decodeSpec);
     }
 
     public boolean exists() {

@@ -34,7 +34,8 @@ final class EarlierDataObserver {
         if (known != null) {
             return known.data();
         }
-        EarlierData data = EarlierData.of(pool, DataVolume.find(pool, Instant.MAX, client), tables.toList());
+        EarlierData data = EarlierData.of(
+                pool, NamespaceVolumes.read(pool.namespace(), client).of(pool, Instant.MAX), tables.toList());
         if (data.exists()) {
             findings.put(pool, new Finding(data, now.plus(VALIDITY)));
         }

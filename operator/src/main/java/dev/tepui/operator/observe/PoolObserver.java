@@ -17,6 +17,7 @@ import dev.tepui.operator.naming.ZoneSelectors;
 import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -28,7 +29,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,16 +51,19 @@ public final class PoolObserver {
     private final NodeClient nodes;
     private final AdminTokens tokens;
     private final NamespaceClaims claims;
+    private final VolumeInventory inventory;
     /** Tracks pools that are being deleted and whose members all report that they are not serving. */
     private final Debouncer unserved;
 
     private final PoolLoads loads;
     private final Clock clock;
 
-    public PoolObserver(NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, Clock clock) {
+    public PoolObserver(
+            NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, VolumeInventory inventory, Clock clock) {
         this.nodes = nodes;
         this.tokens = tokens;
         this.claims = claims;
+        this.inventory = inventory;
         this.unserved = new Debouncer(clock);
         this.loads = new PoolLoads(clock);
         this.clock = clock;
@@ -87,7 +90,9 @@ public final class PoolObserver {
                 .collect(Collectors.toMap(found -> found.getMetadata().getName(), found -> found));
         // Read before the members are polled, so that their disk reports are not older than the PVC state.
         Map<String, PersistentVolumeClaim> claims = claims(context);
-        PoolVolumes volumes = new PoolVolumes(takeFormer(pool, claims), supply(pool, context.getClient()));
+        List<String> detached = PoolVolumes.detached(
+                pool, claims.values(), inventory.in(pool.getMetadata().getNamespace()));
+        PoolVolumes volumes = new PoolVolumes(takeFormer(pool, claims), supply(pool, context.getClient()), detached);
         boolean budget =
                 !context.getSecondaryResources(PodDisruptionBudget.class).isEmpty();
         Optional<PoolAccess> access = tokens.access(pool);
@@ -247,24 +252,23 @@ public final class PoolObserver {
     }
 
     /** The existing volumes of a pool that has lost its status, or whose first members are about to start in a zone. */
-    public List<DataVolume> observeEarlierVolumes(StoragePool pool, Context<StoragePool> context) {
-
+    public NamespaceVolumes observeEarlierVolumes(StoragePool pool, Context<StoragePool> context) {
         // The StatefulSets of an earlier pool remain until the garbage collector deletes them.
         Set<String> started = context.getSecondaryResourcesAsStream(StatefulSet.class)
                 .filter(set -> set.hasOwnerReferenceFor(pool))
                 .map(set -> set.getMetadata().getLabels().get(Labels.ZONE))
                 .collect(Collectors.toSet());
-        boolean hasRecord = claims(context).values().stream()
-                .anyMatch(claim -> PoolRecord.of(claim).isPresent());
+        boolean hasRecord = Stream.<HasMetadata>concat(
+                        claims(context).values().stream(),
+                        inventory.in(pool.getMetadata().getNamespace()).stream())
+                .filter(volume -> pool.getMetadata().getName().equals(VolumeLabels.get(volume, Labels.POOL)))
+                .anyMatch(volume -> PoolRecord.of(volume).isPresent());
         return !hasRecord
                         && pool.getSpec().getZones().stream()
                                 .map(PoolZone::name)
                                 .allMatch(started::contains)
-                ? List.of()
-                : DataVolume.find(
-                        PoolNames.of(pool),
-                        Instant.parse(pool.getMetadata().getCreationTimestamp()),
-                        context.getClient());
+                ? NamespaceVolumes.NONE
+                : NamespaceVolumes.read(pool.getMetadata().getNamespace(), context.getClient());
     }
 
     /**

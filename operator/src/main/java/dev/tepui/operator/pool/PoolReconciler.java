@@ -8,6 +8,7 @@ import dev.tepui.operator.apply.PoolApplier;
 import dev.tepui.operator.apply.RegionApplier;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.apply.TlsApplier;
+import dev.tepui.operator.apply.VolumeProtector;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
@@ -23,8 +24,10 @@ import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
 import dev.tepui.operator.observe.NamespaceIds;
+import dev.tepui.operator.observe.NamespaceVolumes;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.ObservedPoolDeletion;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TerminatingNamespace;
@@ -34,10 +37,13 @@ import dev.tepui.operator.plan.pool.DesiredCells;
 import dev.tepui.operator.plan.pool.PoolDeletion;
 import dev.tepui.operator.plan.pool.PoolHold;
 import dev.tepui.operator.plan.pool.PoolPlan;
+import dev.tepui.operator.plan.pool.VolumeReattachment;
 import dev.tepui.operator.status.Conditions;
+import dev.tepui.operator.status.Fact;
 import dev.tepui.operator.status.IntegrityStatusOf;
 import dev.tepui.operator.status.PoolOutcome;
 import dev.tepui.operator.status.PoolStatusOf;
+import dev.tepui.operator.status.VolumeProtectionFact;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -65,6 +71,7 @@ import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,6 +101,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
 
     private final PoolObserver observer;
     private final PoolApplier applier;
+    private final VolumeProtector protector;
     private final TlsApplier certificates;
     private final StatusApplier statusApplier;
     private final ClientAccess access;
@@ -114,6 +122,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
     public PoolReconciler(
             PoolObserver observer,
             PoolApplier applier,
+            VolumeProtector protector,
             TlsApplier certificates,
             ClientAccess access,
             RegionApplier regions,
@@ -121,6 +130,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             Clock clock) {
         this.observer = observer;
         this.applier = applier;
+        this.protector = protector;
         this.certificates = certificates;
         this.statusApplier = new StatusApplier(clock);
         this.access = access;
@@ -160,8 +170,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
         }
         if (Annotations.isPaused(pool)) {
+            protector.protect(pool, context);
             statusApplier.write(pool, PoolStatusOf.paused(pool, clock.instant()), context);
-            return UpdateControl.noUpdate();
+            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
         }
         if (access.tryApplyDefaultAuthentication(pool, context)) {
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
@@ -178,6 +189,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(notStarted.get());
         }
         ObservedPool observed = observer.observe(pool, context);
+        // After the observation, so that every volume to which the plan moves replicas is protected.
+        Optional<Fact> protection = protector.protect(pool, context);
         DesiredTls tls = certificates.apply(observed, context);
         List<String> missing = KeySecret.problems(pool, observed.statefulSets().values(), context.getClient());
         NodeDefaults defaults = settings.defaults()
@@ -192,6 +205,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         boolean transferLeadership = leadershipTransfers.isInFlight(observed);
         StoragePoolStatus status = PoolStatusOf.compute(observed, plan, outcome, transferLeadership, clock.instant());
         status.setTenants(clients.tenants());
+        protection.ifPresent(fact -> VolumeProtectionFact.addTo(status, fact, pool, clock.instant()));
         boolean outdated = statusApplier.write(pool, status, context);
         PoolStatusOf.newProblems(pool, outcome)
                 .forEach(problem -> statusApplier.report(problem.secret(), PoolStatusOf.unusable(problem), context));
@@ -210,7 +224,14 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
 
     /** Handles what a pool finds before its bootstrap. Returns when to reconcile again, unless its members may run. */
     private Optional<Duration> prepare(StoragePool pool, Context<StoragePool> context) {
-        List<DataVolume> volumes = observer.observeEarlierVolumes(pool, context);
+        NamespaceVolumes found = observer.observeEarlierVolumes(pool, context);
+        Optional<VolumeReattachment> reattachment = VolumeReattachment.decide(pool, found);
+        if (reattachment.isPresent() && protector.tryReattach(pool, reattachment.get())) {
+            statusApplier.report(pool, VolumeProtectionFact.reattached(reattachment.get()), context);
+            return Optional.of(WHILE_STARTING);
+        }
+        List<DataVolume> volumes =
+                found.of(PoolNames.of(pool), Instant.parse(pool.getMetadata().getCreationTimestamp()));
         Optional<String> hold = PoolHold.of(pool, volumes);
         Optional<PoolRecord> interrupted = PoolHold.interruptedChange(pool, volumes);
         if (hold.isEmpty() && interrupted.isPresent()) {
@@ -249,7 +270,11 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return DeleteControl.noFinalizerRemoval()
                     .rescheduleAfter(settings.refresh().toMillis());
         }
-        return switch (PoolDeletion.decide(observer.observeDeletion(pool, context, context.getClient()))) {
+        ObservedPoolDeletion observed = observer.observeDeletion(pool, context, context.getClient());
+        if (!observed.cascading()) {
+            protector.protect(pool, context);
+        }
+        return switch (PoolDeletion.decide(observed)) {
             case PoolDeletion.Go go -> {
                 access.retire(pool);
                 certificates.forget(pool);

@@ -22,6 +22,7 @@ import dev.tepui.operator.plan.access.KeyProblem;
 import dev.tepui.operator.plan.pool.BootstrapPlan;
 import dev.tepui.operator.plan.pool.DesiredCells;
 import dev.tepui.operator.plan.pool.NameList;
+import dev.tepui.operator.plan.pool.PoolHold;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import dev.tepui.operator.plan.pool.VolumeSizePlan;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -383,8 +384,11 @@ public final class PoolStatusOf {
                 Fact.isFalse(
                         ConditionType.READY,
                         ConditionReason.DATA_LOST,
-                        "All members of this pool are empty, but it held data, so it is not bootstrapped again. Restore"
-                                + " the volumes. To recover from the object store instead, add status.poolID to"
+                        "All members of this pool are empty, but it held data, so it is not bootstrapped again."
+                                + (observed.volumes().detached().isEmpty()
+                                        ? " Restore the volumes."
+                                        : PoolHold.reattachment(PoolNames.of(observed.pool())))
+                                + " To recover from the object store instead, add status.poolID to"
                                 + " spec.objectStore.recovery.lostPools; if this reason remains, delete all PVCs and"
                                 + " pods of the pool together. To start from scratch, delete the pool and its PVCs.");
             case BootstrapPlan.Mismatch mismatch ->

@@ -8,9 +8,11 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.pool.ForcedRecovery;
+import dev.tepui.operator.plan.pool.PoolHold;
 import dev.tepui.operator.plan.pool.QuorumLoss;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,7 +54,11 @@ final class QuorumLossStatusOf {
                     .map(lost -> lost.member() + " (" + lost.state() + ", PVC " + lost.claim() + ")")
                     .collect(Collectors.joining(", "));
             String what = "Replication groups without quorum: "
-                    + status.groups().size() + "." + (members.isEmpty() ? " " : " Lost members: " + members + ". ");
+                    + status.groups().size() + "." + (members.isEmpty() ? " " : " Lost members: " + members + ". ")
+                    + (observed.volumes().detached().isEmpty()
+                            ? ""
+                            : "The volumes of deleted PVCs are kept, and reattaching them loses nothing."
+                                    + PoolHold.reattachment(PoolNames.of(observed.pool())) + " ");
             if (loss.obstacle().isPresent()) {
                 return lost(
                         ConditionReason.RECOVERY_IMPOSSIBLE,

@@ -230,6 +230,7 @@ class TableGoldenTest {
                                                 volume.zone(),
                                                 volume.cell(),
                                                 volume.released(),
+                                                volume.kept(),
                                                 Optional.empty()))
                                         .toList())
                                 .orElse(List.of()),

@@ -37,6 +37,9 @@ final class ModelChecks {
      */
     final Set<String> acceptedClasses = new HashSet<>(Set.of(ModelVolumes.DEFAULT_CLASS));
 
+    /** True while an {@link Accident} stops members, whatever their quorum needs. */
+    boolean isInAccident;
+
     Instant lastFault = Instant.EPOCH;
     private final ModelCluster cluster;
     private int mislabelledTicks;
@@ -47,7 +50,7 @@ final class ModelChecks {
 
     void beforeStop(ModelPod pod, String actor) {
         ModelMembers members = cluster.members;
-        for (int group = 0; group < members.groups.size() && !FAULT.equals(actor); group++) {
+        for (int group = 0; group < members.groups.size() && !FAULT.equals(actor) && !isInAccident; group++) {
             List<String> up = members.upVoters(group);
             int voters = members.groups.get(group).size();
             if (!up.contains(pod.name + ModelCluster.DOMAIN)) {
@@ -97,10 +100,18 @@ final class ModelChecks {
         }
     }
 
+    /** Checks that those of the volumes that still hold a replica exist. */
+    void requireVolumes(Set<String> names) {
+        names.stream()
+                .filter(cluster.members::holdsReplica)
+                .forEach(name ->
+                        require(cluster.volumes.volumes.containsKey(name), name + " was deleted with a replica"));
+    }
+
     /** Checks a status that the operator has just written. */
     void afterReconciliation() {
         // After a fault, the status may report a member that is being rebuilt as degraded.
-        if (cluster.looksSettled()) {
+        if (cluster.looksSettled() && !isInAccident) {
             cluster.differenceFromSpec(false)
                     .filter(difference -> !(difference.endsWith("no replica")
                             && cluster.isDegraded()

@@ -5,7 +5,7 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.crd.volume.VolumeSelection;
+import dev.tepui.crd.volume.VolumeLabels.Content;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
@@ -41,6 +40,7 @@ final class ModelCluster {
     static final String MISTYPED_CLASS = "fsat";
     static final String STAND_IN = "default-stand-in-100";
     static final Duration TICK = Duration.ofSeconds(3);
+    static final Duration UNDO_PERIOD = Duration.ofDays(7);
     private static final int TICKS_MAX = 3_000;
 
     final SplittableRandom random;
@@ -49,7 +49,10 @@ final class ModelCluster {
     final ModelMembers members = new ModelMembers(this, workloads);
     final ModelChecks checks = new ModelChecks(this);
     final ModelOperator operator = new ModelOperator(this);
+    /** Null while the StoragePool is deleted. */
     StoragePool pool;
+
+    Content content = Content.Tables;
     boolean hasFaults;
     boolean hasConfirmed;
 
@@ -59,6 +62,7 @@ final class ModelCluster {
     private Instant now = Instant.parse("2027-01-04T00:00:00Z");
     private String lastReport = "";
     private int pools;
+    private StoragePool deleted;
 
     ModelCluster(long seed) {
         random = new SplittableRandom(seed);
@@ -80,7 +84,7 @@ final class ModelCluster {
 
     private void applyPool(StoragePoolSpec spec) {
         Map<String, String> annotations =
-                pool == null ? new TreeMap<>() : pool.getMetadata().getAnnotations();
+                deleted == null ? new TreeMap<>() : deleted.getMetadata().getAnnotations();
         pool = new StoragePool();
         pool.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(NAMESPACE)
@@ -192,33 +196,44 @@ final class ModelCluster {
 
     /** Deletes the CRDs, and applies the manifest again. */
     void loseCrds() {
-        note("DISASTER the CRDs are deleted");
-        removeWorkloads();
-        applyPool(pool.getSpec());
+        deletePool();
+        reapply();
     }
 
-    /** Deletes the namespace, reattaches the volumes like the plugin, and applies the manifest again. */
+    /** Deletes the namespace, and applies the manifest again. */
     void loseNamespace() {
+        deleteNamespace();
+        reapply();
+    }
+
+    void deleteNamespace() {
         note("DISASTER the namespace is deleted");
         List.copyOf(volumes.claims.keySet()).forEach(volumes::delete);
-        removeWorkloads();
-        VolumeSelection selection =
-                VolumeSelection.of(NAMESPACE, "default", null, List.copyOf(volumes.volumes.values()));
-        for (PersistentVolume volume : selection.selected()) {
-            volumes.create(VolumeSelection.claimOf(volume), selection.claimFor(volume, Map.of()));
-            volumes.bind(VolumeSelection.claimOf(volume), null);
-        }
-        operator.restart();
-        applyPool(pool.getSpec());
+        deletePool();
     }
 
-    private void removeWorkloads() {
+    /** The deletion of the CRDs has this effect, as has that of the StoragePool after an uninstallation. */
+    void deletePool() {
+        note("DISASTER the StoragePool is deleted");
         checks.lastFault = now;
         workloads.sets.clear();
         workloads.pods.clear();
         volumes.reclaim(claim -> false);
+        deleted = pool;
+        pool = null;
+        pass(TICK);
+    }
+
+    /** Applies the manifest of the deleted StoragePool. */
+    void reapply() {
+        note("APPLY the manifest");
         operator.restart();
-        now = now.plus(TICK);
+        applyPool(deleted.getSpec());
+    }
+
+    /** Lets time pass in which nothing acts. */
+    void pass(Duration time) {
+        now = now.plus(time);
     }
 
     void tick() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -102,6 +103,13 @@ final class ModelMembers {
 
     boolean holdsReplica(String volume) {
         return groups.stream().anyMatch(voters -> voters.containsValue(volume));
+    }
+
+    /** The volumes of voters, unless they were lost earlier. */
+    Set<String> volumesWithReplicas() {
+        return cluster.volumes.volumes.keySet().stream()
+                .filter(this::holdsReplica)
+                .collect(Collectors.toSet());
     }
 
     void step() {

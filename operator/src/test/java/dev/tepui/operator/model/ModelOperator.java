@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.crd.volume.VolumeRetention;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
@@ -21,6 +22,7 @@ import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolContent;
 import dev.tepui.operator.observe.PoolLoad;
 import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.observe.VolumeSupply;
@@ -30,17 +32,19 @@ import dev.tepui.operator.plan.pool.MemberChangePlan;
 import dev.tepui.operator.plan.pool.PoolHold;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import dev.tepui.operator.plan.pool.VolumeMark;
+import dev.tepui.operator.plan.pool.VolumeProtection;
+import dev.tepui.operator.plan.pool.VolumeReattachment;
 import dev.tepui.operator.plan.pool.ZoneGrowth;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.PoolOutcome;
 import dev.tepui.operator.status.PoolStatusOf;
 import dev.tepui.operator.status.RegionOutcome;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +76,9 @@ final class ModelOperator {
     /** Null while the pool has none. */
     PodDisruptionBudget budget;
 
+    /** False while it is stopped or uninstalled. */
+    boolean isRunning = true;
+
     private final ModelCluster cluster;
     private final ModelWorkloads workloads;
     private final ModelVolumes volumes;
@@ -96,6 +103,15 @@ final class ModelOperator {
 
     /** Returns whether it has written the status. */
     boolean reconcile() {
+        if (!isRunning) {
+            return false;
+        }
+        for (PersistentVolume volume : volumes.claimed()) {
+            new VolumeRetention(volume).expire(cluster.now()).ifPresent(volumes::patch);
+        }
+        if (cluster.pool == null) {
+            return false;
+        }
         if (++setsAge > LAG_MAX_TICKS || cluster.happens(60)) {
             cachedSets = new TreeMap<>(workloads.sets);
             setsAge = 0;
@@ -105,10 +121,16 @@ final class ModelOperator {
             claimsAge = 0;
         }
         StoragePool pool = cluster.pool;
+        if (!Member.areBootstrapped(pool) && tryReattach(pool)) {
+            return false;
+        }
         if (!Member.areBootstrapped(pool) && tryHold(pool)) {
             return true;
         }
         ObservedPool observed = withLoad(observe(pool));
+        if (Member.areBootstrapped(pool)) {
+            protect(new VolumeProtection(pool, new PoolContent(cluster.content, true), ModelCluster.UNDO_PERIOD));
+        }
         PoolPlan plan = PoolPlan.of(observed, desired(pool), cluster.now(), Duration.ofMinutes(5));
         plan.marks().forEach(this::mark);
         List<String> rejected = isKilled() ? null : apply(plan.apply());
@@ -177,14 +199,34 @@ final class ModelOperator {
         cluster.pool.setStatus(status);
     }
 
+    private void protect(VolumeProtection plan) {
+        cachedSets.values().stream()
+                .filter(VolumeProtection::deletesClaims)
+                .forEach(set -> workloads.edit(
+                        set.getMetadata().getName(),
+                        spec -> spec.getPersistentVolumeClaimRetentionPolicy().setWhenScaled("Retain")));
+        for (PersistentVolumeClaim claim : cachedClaims.values()) {
+            Optional.of(claim)
+                    .filter(plan::covers)
+                    .map(covered -> volumes.volumes.get(covered.getSpec().getVolumeName()))
+                    .filter(volume -> VolumeProtection.isBound(volume, claim))
+                    .ifPresent(volume -> volumes.patch(plan.ofMember(claim, volume)));
+        }
+    }
+
+    private boolean tryReattach(StoragePool pool) {
+        Optional<VolumeReattachment> found = VolumeReattachment.decide(pool, volumes.all());
+        found.ifPresent(plan -> {
+            cluster.note("reattaching " + plan.reserve().size() + " volumes");
+            plan.reserve().forEach(volumes::reserve);
+            plan.claims().stream().takeWhile(claim -> !isKilled()).forEach(volumes::attach);
+        });
+        return found.isPresent();
+    }
+
     private boolean tryHold(StoragePool pool) {
-        List<DataVolume> found = DataVolume.among(
-                NAMES,
-                Instant.parse(pool.getMetadata().getCreationTimestamp()),
-                List.copyOf(volumes.claims.values()),
-                volumes.volumes.values().stream()
-                        .filter(volume -> volume.getSpec().getClaimRef() != null)
-                        .toList());
+        List<DataVolume> found =
+                volumes.all().of(NAMES, Instant.parse(pool.getMetadata().getCreationTimestamp()));
         Optional<StoragePoolStatus> status = PoolHold.of(pool, found)
                 .map(message -> PoolStatusOf.held(pool, message, cluster.now()))
                 .or(() -> PoolHold.interruptedChange(pool, found)
@@ -208,7 +250,10 @@ final class ModelOperator {
                         || former.containsKey(pod.claim())
                                 && former.get(pod.claim()).isMarkedForDeletion())
                 .forEach(pod -> pods.put(pod.name, pod.observed()));
-        PoolVolumes others = new PoolVolumes(List.copyOf(former.values()), supply(PoolShape.storageClass(pool)));
+        PoolVolumes others = new PoolVolumes(
+                List.copyOf(former.values()),
+                supply(PoolShape.storageClass(pool)),
+                PoolVolumes.detached(pool, cachedClaims.values(), volumes.claimed()));
         return new ObservedPool(
                 pool,
                 new TreeMap<>(cachedSets),
@@ -330,6 +375,7 @@ final class ModelOperator {
     private PoolOutcome perform(PoolPlan plan, List<String> rejected) {
         plan.stalledPods().forEach(pod -> workloads.deletePod(pod.name(), ModelChecks.ROLLOUT));
         plan.scaling().memberUpdate().ifPresent(cluster.members::setMembers);
+        plan.superseded().forEach(this::tryDelete);
         perform(plan.change().step());
         long unexpanded = plan.volumes().expand().stream()
                 .filter(patch -> !volumes.tryExpand(patch))
@@ -366,14 +412,8 @@ final class ModelOperator {
                 workloads.deleteWithoutPods(set.getMetadata().getName());
             case MemberChangePlan.Discard(var member, var claim)
             when tryDelete(claim) && !isKilled() -> workloads.deletePod(member.pod(), "the operator");
-            case MemberChangePlan.Stop(var set)
-            when workloads.sets.containsKey(set.getMetadata().getName()) ->
-                workloads.tryApply(new StatefulSetBuilder(
-                                workloads.sets.get(set.getMetadata().getName()))
-                        .editSpec()
-                        .withReplicas(0)
-                        .endSpec()
-                        .build());
+            case MemberChangePlan.Stop(var set) ->
+                workloads.edit(set.getMetadata().getName(), spec -> spec.setReplicas(0));
             case MemberChangePlan.Remove remove
             when cachedClaims.values().stream().filter(remove::includes).allMatch(this::tryDelete)
                     && workloads.isCurrent(remove.statefulSet()) ->

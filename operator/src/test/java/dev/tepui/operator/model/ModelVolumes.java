@@ -1,5 +1,9 @@
 package dev.tepui.operator.model;
 
+import dev.tepui.crd.volume.VolumePatch;
+import dev.tepui.crd.volume.VolumeRetention;
+import dev.tepui.crd.volume.VolumeSelection;
+import dev.tepui.operator.observe.NamespaceVolumes;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -120,6 +124,7 @@ final class ModelVolumes {
         }
         Optional<PersistentVolume> found = Optional.ofNullable(claim.getSpec().getVolumeName())
                 .map(volumes::get)
+                .or(() -> reservedFor(claim))
                 .or(() -> DYNAMIC_CLASSES.contains(className)
                         ? Optional.of(add(className, zone, size(claim)))
                         : available(className, zone).findFirst());
@@ -142,6 +147,47 @@ final class ModelVolumes {
                         STATIC_CLASS.equals(className)
                                 ? "1 node(s) didn't find available persistent volumes to bind"
                                 : "pod has unbound immediate PersistentVolumeClaims");
+    }
+
+    private Optional<PersistentVolume> reservedFor(PersistentVolumeClaim claim) {
+        return claimed().stream()
+                .filter(volume -> volume.getSpec().getClaimRef().getUid() == null
+                        && VolumeSelection.claimOf(volume)
+                                .equals(claim.getMetadata().getName())
+                        && volume.getSpec().getCapacity().get("storage").compareTo(size(claim)) >= 0)
+                .findFirst();
+    }
+
+    /** The volumes that have or had a PVC. */
+    List<PersistentVolume> claimed() {
+        return volumes.values().stream()
+                .filter(volume -> volume.getSpec().getClaimRef() != null)
+                .toList();
+    }
+
+    NamespaceVolumes all() {
+        return new NamespaceVolumes(List.copyOf(claims.values()), claimed());
+    }
+
+    void reserve(PersistentVolume volume) {
+        volume.getSpec().getClaimRef().setUid(null);
+        volume.getStatus().setPhase("Available");
+    }
+
+    /** Creates the PVC of a reserved volume. */
+    void attach(PersistentVolumeClaim claim) {
+        create(claim.getMetadata().getName(), claim);
+        bind(claim.getMetadata().getName(), null);
+    }
+
+    /** A released volume is reclaimed as soon as its policy allows it. */
+    void patch(VolumePatch patch) {
+        PersistentVolume volume = volumes.get(patch.name());
+        label(volume, patch.labels(), patch.annotations());
+        volume.getSpec().setPersistentVolumeReclaimPolicy(patch.reclaimPolicy());
+        if (new VolumeRetention(volume).isReleased() && !new VolumeRetention(volume).isRetained()) {
+            volumes.remove(patch.name());
+        }
     }
 
     static Quantity size(PersistentVolumeClaim claim) {
@@ -182,8 +228,10 @@ final class ModelVolumes {
     }
 
     static void label(HasMetadata object, Map<String, String> labels, Map<String, String> annotations) {
-        object.getMetadata().getLabels().putAll(labels);
-        object.getMetadata().getAnnotations().putAll(annotations);
+        labels.forEach(
+                (key, valueOrNull) -> object.getMetadata().getLabels().compute(key, (same, before) -> valueOrNull));
+        annotations.forEach((key, valueOrNull) ->
+                object.getMetadata().getAnnotations().compute(key, (same, before) -> valueOrNull));
     }
 
     void delete(String name) {

@@ -4,7 +4,10 @@ import dev.tepui.operator.naming.Annotations;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,9 @@ final class ModelWorkloads {
 
     /** How often each StatefulSet has been deleted without its pods. */
     final Map<String, Integer> recreations = new TreeMap<>();
+
+    /** True while new pods cannot start, because an object that they need is missing. */
+    boolean lacksDependency;
 
     private final ModelCluster cluster;
     private final ModelVolumes volumes;
@@ -71,6 +77,15 @@ final class ModelWorkloads {
             }
         });
         return true;
+    }
+
+    /** Patches the spec of a StatefulSet, if it exists. */
+    void edit(String name, Consumer<StatefulSetSpec> change) {
+        if (sets.containsKey(name)) {
+            StatefulSet copy = new StatefulSetBuilder(sets.get(name)).build();
+            change.accept(copy.getSpec());
+            tryApply(copy);
+        }
     }
 
     private void put(StatefulSet set, Consumer<ObjectMetaBuilder> edit) {
@@ -124,6 +139,8 @@ final class ModelWorkloads {
                 }
             } else if (pod.volume == null) {
                 schedule(pod);
+            } else if (pod.startsAt.equals(Instant.MAX)) {
+                start(pod);
             } else if (deadZones.contains(pod.zone) && cluster.happens(3)) {
                 deletePod(pod.name, ModelChecks.FAULT);
             }
@@ -245,6 +262,12 @@ final class ModelWorkloads {
                 : volumes.bind(pod.claim(), pod.zone).orElse(null);
         if (pod.unschedulable == null) {
             pod.volume = volumes.claims.get(pod.claim()).getSpec().getVolumeName();
+            start(pod);
+        }
+    }
+
+    private void start(ModelPod pod) {
+        if (!lacksDependency) {
             pod.startsAt = cluster.now().plus(ModelCluster.TICK.multipliedBy(1 + cluster.random.nextInt(2)));
         }
     }

@@ -1,10 +1,14 @@
 package dev.tepui.operator.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.crd.volume.VolumeLabels.Content;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,7 +35,54 @@ final class RandomUser {
         cluster.mayReadClasses = cluster.happens(70);
     }
 
+    /** Also causes accidents: one during the edits, and more when the pool has converged. */
+    void runWithAccidents() {
+        cluster.content = cluster.happens(30) ? Content.Protected : Content.Tables;
+        run(() -> {
+            // The PVCs of a dead node could not be deleted.
+            if (cluster.workloads.deadZones.isEmpty() && cluster.happens(50)) {
+                causeAccident();
+            } else {
+                meetDisaster();
+            }
+        });
+        cluster.workloads.deadZones.clear();
+        if (cluster.happens(30)) {
+            Accident.downgrade(cluster);
+        }
+        for (int accidents = cluster.random.nextInt(3); accidents > 0; accidents--) {
+            cluster.run(5);
+            causeAccident();
+            converge();
+        }
+        cluster.run(5);
+        abandonPool();
+    }
+
+    private void causeAccident() {
+        any(List.of(Accident.values())).happen(cluster, cluster.happens(50));
+    }
+
+    /** After the undo period, only a protected table or the class keeps a volume. */
+    private void abandonPool() {
+        Set<String> replicas = cluster.members.volumesWithReplicas();
+        cluster.deleteNamespace();
+        cluster.pass(ModelCluster.UNDO_PERIOD);
+        cluster.tick();
+        if (cluster.content == Content.Protected) {
+            cluster.checks.requireVolumes(replicas);
+        } else if (!cluster.volumes.retains) {
+            assertThat(cluster.volumes.claimed())
+                    .allMatch(volume ->
+                            ModelVolumes.STATIC_CLASS.equals(volume.getSpec().getStorageClassName()));
+        }
+    }
+
     void run() {
+        run(this::meetDisaster);
+    }
+
+    private void run(Runnable disaster) {
         cluster.start(firstZones, cluster.happens(25) ? 2 : 1, firstClass);
         if (cluster.happens(30)) {
             cluster.edit(
@@ -49,7 +100,7 @@ final class RandomUser {
             }
         }
         if (cluster.happens(60)) {
-            meetDisaster();
+            disaster.run();
         }
         finish();
     }
@@ -117,7 +168,7 @@ final class RandomUser {
     }
 
     private void meetDisaster() {
-        switch (cluster.random.nextInt(cluster.volumes.retains ? 3 : 2)) {
+        switch (cluster.random.nextInt(3)) {
             case 0 -> cluster.loseStatus();
             case 1 -> cluster.loseCrds();
             default -> cluster.loseNamespace();
@@ -138,6 +189,10 @@ final class RandomUser {
             cluster.setStorage(firstClass, "10Gi");
         }
         cluster.workloads.withoutRoom.clear();
+        converge();
+    }
+
+    private void converge() {
         cluster.runUntil("the pool converges", () -> {
             followAdvice();
             repairCluster();

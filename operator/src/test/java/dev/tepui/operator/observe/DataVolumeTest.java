@@ -31,9 +31,15 @@ class DataVolumeTest {
         assertThat(DataVolume.among(
                         POOL, Instant.MAX, claims, List.of(volume("foreign", "data-db-postgres-0", "uid", "Retain"))))
                 .containsExactly(
-                        new DataVolume("PersistentVolumeClaim data-db-eu-1-12", "eu-1", 12, false, Optional.empty()),
                         new DataVolume(
-                                "PersistentVolumeClaim data-db-restored-0", "restored", 0, false, Optional.empty()));
+                                "PersistentVolumeClaim data-db-eu-1-12", "eu-1", 12, false, false, Optional.empty()),
+                        new DataVolume(
+                                "PersistentVolumeClaim data-db-restored-0",
+                                "restored",
+                                0,
+                                false,
+                                false,
+                                Optional.empty()));
     }
 
     @Test
@@ -48,9 +54,9 @@ class DataVolumeTest {
 
         assertThat(DataVolume.among(POOL, Instant.MAX, List.of(claim("data-db-a-0", OWN, BOUND)), volumes))
                 .containsExactly(
-                        new DataVolume("PersistentVolumeClaim data-db-a-0", "a", 0, false, Optional.empty()),
-                        new DataVolume("PersistentVolume reserved", "b", 0, false, Optional.empty()),
-                        new DataVolume("PersistentVolume released", "c", 0, true, Optional.empty()));
+                        new DataVolume("PersistentVolumeClaim data-db-a-0", "a", 0, false, false, Optional.empty()),
+                        new DataVolume("PersistentVolume reserved", "b", 0, false, false, Optional.empty()),
+                        new DataVolume("PersistentVolume released", "c", 0, true, false, Optional.empty()));
     }
 
     @Test

@@ -219,6 +219,10 @@ public enum ConditionReason {
     DATA_LOST("DataLost"),
     /** Volumes or Tables of an earlier pool exist, so the operator does not start an empty pool in its place. */
     EARLIER_DATA_FOUND("EarlierDataFound"),
+    /** The PersistentVolumes have the reclaim policy Retain, so the deletion of their PVCs can be undone. */
+    VOLUMES_KEPT("VolumesKept"),
+    /** The operator cannot keep the PersistentVolumes, so they may be deleted together with their PVCs. */
+    VOLUMES_NOT_KEPT("VolumesNotKept"),
     /** Reserved. The operator does not set this reason. */
     NO_ZONES("NoZones"),
     /** A Kubernetes object that the pool needs already exists and is not owned by the pool. */

@@ -19,6 +19,8 @@ public enum ConditionType {
     POISON_ENTRY("PoisonEntry"),
     /** True if the pool would keep serving after the loss of any one node. A Table shows only a lasting False. */
     HIGHLY_AVAILABLE("HighlyAvailable"),
+    /** Whether the pool's volumes would outlive their PVCs and their namespace; absent if there is nothing to keep. */
+    VOLUMES_PROTECTED("VolumesProtected"),
     /** True while the volume of a member is almost full; absent otherwise. */
     STORAGE_LOW("StorageLow"),
     /** True while a member has too little memory for the size of its data; absent otherwise. */

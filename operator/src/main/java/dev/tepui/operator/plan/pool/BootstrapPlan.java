@@ -89,7 +89,9 @@ public sealed interface BootstrapPlan {
                 return new Formed(poolId);
             }
             StoragePool pool = observed.pool();
+            // Kept volumes have the writes that the object store lacks.
             boolean recovers = RecoverySettings.policy(pool) == RecoveryPolicy.Restore
+                            && observed.volumes().detached().isEmpty()
                     || RecoverySettings.lostPools(pool).contains(poolId);
             return recovers ? bootstrap : new DataLost();
         }

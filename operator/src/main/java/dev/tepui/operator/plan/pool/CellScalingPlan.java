@@ -11,6 +11,7 @@ import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -149,7 +150,10 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
                 && (set == null || set.getSpec().getReplicas() > member.cell())
                 && (seen == null || seen >= set.getMetadata().getGeneration())
                 && (pod == null || !pod.leaves())
-                && (claim == null || !claim.isMarkedForDeletion() && !VolumeLabels.hasState(claim, State.Superseded));
+                && (claim == null
+                        || !DataVolume.isEmpty(claim)
+                                && !claim.isMarkedForDeletion()
+                                && !VolumeLabels.hasState(claim, State.Superseded));
     }
 
     private static PoolMembers members(StoragePool pool, int cells, int used) {

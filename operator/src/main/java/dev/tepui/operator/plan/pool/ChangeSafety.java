@@ -4,6 +4,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -32,11 +33,12 @@ record ChangeSafety(ObservedPool observed) {
                 && hasStarted(member);
     }
 
-    /** The PVC was read before the poll, so the response is from a pod that uses it. */
+    /** The PVC was read before the poll, so the response is from a pod that uses it, and its volume is protected. */
     boolean hasStarted(Member member) {
         MemberPod pod = observed.pods().get(member.pod());
         PersistentVolumeClaim claim = observed.claims().get(member.claim());
         return claim != null
+                && !DataVolume.isEmpty(claim)
                 && !claim.isMarkedForDeletion()
                 && (pod == null || !pod.leaves())
                 && observed.respondingHosts().contains(member.host());

@@ -44,7 +44,7 @@ public record MemberChangePlan(PoolMembership status, Step step) {
      * @param stuckPods sentences about its pods that remain, because their node does not respond
      */
     public record Remove(StatefulSet statefulSet, List<String> stuckPods) implements Step {
-        /** Whether a PVC goes with it. The used volumes of a zone follow {@code spec.storage.whenScaled}. */
+        /** Whether a PVC goes with it. The used volumes of a zone are {@link SupersededClaims}. */
         public boolean includes(PersistentVolumeClaim claim) {
             String zone = statefulSet.getMetadata().getLabels().get(Labels.ZONE);
             return zone.equals(claim.getMetadata().getLabels().get(Labels.ZONE))

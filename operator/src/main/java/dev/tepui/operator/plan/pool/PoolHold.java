@@ -63,8 +63,11 @@ public final class PoolHold {
 
     /** Why the members of a pool that is not bootstrapped must not start; empty if they would find all earlier data. */
     public static Optional<String> of(StoragePool pool, List<DataVolume> volumes) {
-        // Another policy is a standing decision about the tables of a deleted namespace.
-        boolean awaitsReleased = RecoverySettings.policy(pool) == RecoveryPolicy.Hold;
+        // Another policy is a standing decision about a deleted namespace, but a restore lacks the last writes.
+        RecoveryPolicy policy = RecoverySettings.policy(pool);
+        Predicate<DataVolume> awaited = volume -> !volume.released()
+                || policy == RecoveryPolicy.Hold
+                || policy == RecoveryPolicy.Restore && volume.kept();
         List<String> zones =
                 pool.getSpec().getZones().stream().map(PoolZone::name).toList();
         boolean resumes = interruptedChange(pool, volumes).isPresent();
@@ -76,7 +79,7 @@ public final class PoolHold {
         boolean findsData = volumes.stream().anyMatch(mounted);
         List<DataVolume> missed = volumes.stream()
                 .filter(mounted.negate())
-                .filter(volume -> awaitsReleased || !volume.released())
+                .filter(awaited)
                 .filter(volume -> !findsData || inCells.test(volume) || !inZones.test(volume))
                 .toList();
         return missed.isEmpty() || Annotations.ignoresEarlierVolumes(pool)
@@ -93,10 +96,15 @@ public final class PoolHold {
                 .map(known -> PoolShape.namesOf(known.latestZones()))
                 .orElseGet(
                         () -> volumes.stream().map(DataVolume::zone).distinct().toList());
-        String released = " To reattach the released volumes, run: kubectl tepui reattach --namespace "
-                + pool.namespace() + " " + pool.name() + ".";
         return "An earlier pool has left volumes in the zones " + String.join(", ", zones)
                 + ": " + NameList.of(volumes.stream().map(DataVolume::object).toList()) + "."
-                + (volumes.stream().anyMatch(DataVolume::released) ? released : "");
+                + (volumes.stream().anyMatch(DataVolume::released) ? reattachment(pool) : "");
+    }
+
+    /** The sentences about the commands for released volumes, each after a space. */
+    public static String reattachment(PoolNames pool) {
+        String arguments = " --namespace " + pool.namespace() + " " + pool.name() + ".";
+        return " To reattach the released volumes, run: kubectl tepui reattach" + arguments
+                + " To discard them, run: kubectl tepui purge volumes" + arguments;
     }
 }

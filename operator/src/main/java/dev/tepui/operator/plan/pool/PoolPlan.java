@@ -16,6 +16,7 @@ import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -52,6 +53,7 @@ import java.util.stream.Collectors;
  * @param scaling the number of members to run, and the member list to send to the pool
  * @param change the plan for other zones and for the replacement of members
  * @param marks the labels to write to volumes, before anything else
+ * @param superseded the PVCs of removed members to delete
  * @param cells a new, load-based number of cells for the spec; empty if it is unchanged
  * @param zones the edit with which a pool of one member gains zones
  */
@@ -74,6 +76,7 @@ public record PoolPlan(
         CellScalingPlan scaling,
         MemberChangePlan change,
         List<VolumeMark> marks,
+        List<PersistentVolumeClaim> superseded,
         Optional<DesiredCells> cells,
         Optional<ZoneGrowth> zones) {
     private static final PoolQuotas NO_QUOTAS = new PoolQuotas(null, null);
@@ -140,6 +143,9 @@ public record PoolPlan(
                 scaling,
                 change,
                 formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change, now) : List.of(),
+                formation instanceof BootstrapPlan.Formed
+                        ? SupersededClaims.toDelete(observed, scaling, change)
+                        : List.of(),
                 cells,
                 ZoneGrowth.decide(observed, settled && cells.isEmpty(), now));
     }

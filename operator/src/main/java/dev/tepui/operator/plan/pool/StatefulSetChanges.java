@@ -79,7 +79,6 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
         List<String> pods =
                 shape.podsOf(name).stream().filter(observed.pods()::containsKey).toList();
         List<String> stuck = obstacles.stuckPods(pods);
-        // The controller applies spec.storage.whenScaled when it observes the StatefulSet.
         return stuck.size() == pods.size() && ZoneRollout.asFound(set).isObserved()
                 ? new Next(new Remove(set, stuck), message)
                 : new Next(

@@ -4,6 +4,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
+import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
@@ -40,7 +41,8 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 pool.getStatus().getPoolID(),
                 shape.cells(),
                 shape.replacing() == null ? null : Member.podOf(shape.standInHost()),
-                pool.getStatus().getMembership().withoutProgress());
+                pool.getStatus().getMembership().withoutProgress(),
+                Labels.isManagedByOperator(pool) ? PoolRecord.encode(pool.getSpec()) : null);
         Set<String> placed = new ChangeSafety(observed).currentPlacement().isEmpty()
                 ? Set.of()
                 : observed.placedHosts().stream().map(Member::podOf).collect(Collectors.toSet());
@@ -52,18 +54,31 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
                         .filter(claim -> isRecorded || !new VolumeGoal(observed).isReturning(claim))
                         .map(claim -> {
-                            boolean serves = placed.contains(member.pod()) && observed.isReady(member.host());
+                            // An empty member may be ready while the groups of its earlier volume have no quorum.
+                            boolean serves = placed.contains(member.pod())
+                                    && observed.isReady(member.host())
+                                    && observed.hasAllLeaders();
                             return of(claim, state(claim, serves, change.step()), wanted, member.cell() == 0);
                         }));
         Stream<VolumeMark> former = observed.volumes().formerClaims().stream()
                 .filter(claim -> !placed.isEmpty() && !placed.contains(VolumeLabels.podOf(claim)))
-                .filter(claim -> wanted.poolID().equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID)))
+                .filter(claim -> isOf(pool, claim))
                 .map(claim -> of(claim, State.Superseded, wanted, false));
         return Stream.concat(running, former)
                 .filter(mark -> mark.claim.getStatus() != null
                         && "Bound".equals(mark.claim.getStatus().getPhase()))
                 .filter(VolumeMark::isMissing)
                 .toList();
+    }
+
+    /** A PVC without an ID is the pool's own if it is younger, as after a user has scaled a StatefulSet up. */
+    private static boolean isOf(StoragePool pool, PersistentVolumeClaim claim) {
+        String poolId = VolumeLabels.get(claim, VolumeLabels.POOL_ID);
+        return poolId == null
+                ? claim.getSpec().getDataSourceRef() == null
+                        && Instant.parse(claim.getMetadata().getCreationTimestamp())
+                                .isAfter(Instant.parse(pool.getMetadata().getCreationTimestamp()))
+                : poolId.equals(pool.getStatus().getPoolID());
     }
 
     private static State state(PersistentVolumeClaim claim, boolean serves, MemberChangePlan.Step step) {

@@ -111,11 +111,12 @@ public sealed interface TablePlan {
                     "There is no StoragePool " + names.name()
                             + " in this namespace, and the operator is configured not to create one. Apply it.");
         }
-        if (observed.earlierData().exists()) {
+        Optional<StoragePoolSpec> earlier = observed.earlierData().spec();
+        if (observed.earlierData().exists() && earlier.isEmpty()) {
             return new Wait(ConditionReason.EARLIER_DATA_FOUND, PoolHold.ofDefaultPool(names, observed.earlierData()));
         }
         Instant created = Instant.parse(observed.table().getMetadata().getCreationTimestamp());
-        if (defaultPools.shared().isPresent()) {
+        if (defaultPools.shared().isPresent() && earlier.isEmpty()) {
             return useSharedPool(
                     observed.table(), defaultPools.shared().get(), created.isAfter(defaultPools.tablesUntil()));
         }
@@ -125,11 +126,12 @@ public sealed interface TablePlan {
                     "There is no StoragePool " + names.name()
                             + " in this namespace; the operator creates one in a few seconds.");
         }
-        return new CreatePool(DefaultPool.of(
-                names.namespace(),
-                defaultPools.template().get(),
-                observed.topology().zones(),
-                observed.topology().nodes()));
+        return new CreatePool(earlier.map(spec -> DefaultPool.withSpec(names.namespace(), spec))
+                .orElseGet(() -> DefaultPool.of(
+                        names.namespace(),
+                        defaultPools.template().get(),
+                        observed.topology().zones(),
+                        observed.topology().nodes())));
     }
 
     private static TablePlan useSharedPool(Table table, DefaultSharedPool.Offer offer, boolean mayGetOwnPool) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 class PoolHoldTest {
-    /** A volume is written as its zone and cell, with an r if it is released. */
+    /** A volume is written as its zone and cell, with an r if it is released, or a k if it is also kept. */
     @TestFactory
     Stream<DynamicTest> shouldWaitForTheVolumesThatNoMemberWouldFind() {
         return CaseTable.tests("""
@@ -28,6 +28,8 @@ class PoolHoldTest {
                 a0 b0r c0r  | Hold    | b0r, c0r
                 a0r b0r c0r | Restore |
                 a0r b0r c0r | Skip    |
+                a0k b0k c0k | Restore | a0k, b0k, c0k
+                a0k b0k c0k | Skip    |
                 """, cells -> check(cells[0], cells[1], cells[2]));
     }
 
@@ -38,7 +40,12 @@ class PoolHoldTest {
                 """.formatted(policy), StoragePool.class);
         List<DataVolume> volumes = Stream.of(existing.split(" "))
                 .map(name -> new DataVolume(
-                        name, name.substring(0, 1), name.charAt(1) - '0', name.endsWith("r"), Optional.empty()))
+                        name,
+                        name.substring(0, 1),
+                        name.charAt(1) - '0',
+                        name.length() > 2,
+                        name.endsWith("k"),
+                        Optional.empty()))
                 .toList();
 
         assertThat(PoolHold.of(pool, volumes).map(message -> message.replaceAll("[^:]*: ([^.]+)\\..*", "$1")))
