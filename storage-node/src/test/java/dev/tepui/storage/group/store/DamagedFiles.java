@@ -20,6 +20,13 @@ public final class DamagedFiles {
         return end;
     }
 
+    public static void overwrite(Path path, long position, byte[] bytes) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(position);
+            file.write(bytes);
+        }
+    }
+
     public static void flipMiddleByte(Path path) throws IOException {
         long middle = endOfData(path) / 2;
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {

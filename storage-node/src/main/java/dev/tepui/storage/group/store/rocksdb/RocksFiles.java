@@ -175,6 +175,7 @@ public final class RocksFiles {
                     throw corruption(name + " is missing or truncated");
                 }
             }
+            RecordHeaders.checkManifest(directory);
             if (RocksDB.listColumnFamilies(options, directory.toString()).isEmpty()) {
                 // The listing hides its failure, which opening reports.
                 RocksDB.openReadOnly(options, directory.toString()).close();
@@ -195,7 +196,12 @@ public final class RocksFiles {
         }
     }
 
-    private static RocksDBException corruption(String message) {
+    /** Makes a recovery stop at the records that it would skip. Call it while the database is closed. Blocks. */
+    public static void exposeDamagedHeaders(Path directory) throws RocksDBException {
+        RecordHeaders.exposeDamage(directory);
+    }
+
+    static RocksDBException corruption(String message) {
         return new RocksDBException(message, new Status(Status.Code.Corruption, Status.SubCode.None, message));
     }
 }

@@ -147,6 +147,7 @@ public final class RocksStore implements Store {
         StoredValues values = ring == null ? StoredValues.PLAIN : new StoredValues(ring);
         try {
             RocksFiles.checkNotOrphaned(data.database());
+            RecordHeaders.checkManifest(data.database());
             return new RocksStore(data, limits, values, reports, null);
         } catch (RocksDBException e) {
             StoreException failure = RocksFiles.ofOpening("the database", data.database(), Damage.Extent.STORE, e);

@@ -22,6 +22,7 @@ import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -163,9 +164,7 @@ class StoreIntegrityTest {
 
     @Test
     void shouldFindADamagedManifestAndRewriteItAtTheEnd() throws IOException {
-        Path database = store.databaseDirectory();
-        DamagedFiles.flipMiddleByte(
-                database.resolve(Files.readString(database.resolve("CURRENT")).strip()));
+        DamagedFiles.flipMiddleByte(manifest());
 
         scrub();
         store.close();
@@ -173,6 +172,35 @@ class StoreIntegrityTest {
 
         assertThat(incidents.present()).extracting(Damage::extent).containsExactly(Damage.Extent.STORE);
         assertThat(store.get(Family.ITEMS, key(0))).isNotNull();
+    }
+
+    /** RocksDB would skip the edit that adds a file, and apply the later edits of the next block. */
+    @Test
+    void shouldFindAZeroedRecordHeaderInTheManifest() throws IOException {
+        Path manifest = manifest();
+        long before = Files.size(manifest);
+        flushKeyOf(1_000);
+        long damaged = Files.size(manifest);
+        // An edit has the key twice. A block ends when less than a header fits.
+        flushKeyOf(1_000 + (int) (32_768 - 2 - damaged - (damaged - before)) / 2);
+        assertThat(Files.size(manifest)).isBetween(32_768L - 6, 32_768L);
+        flushKeyOf(2_000);
+        store.close();
+        DamagedFiles.overwrite(manifest, damaged, new byte[7]);
+
+        assertThatThrownBy(this::open).isInstanceOf(DamageException.class).hasMessageContaining("MANIFEST");
+    }
+
+    private void flushKeyOf(int length) {
+        WriteBatch batch = new WriteBatch();
+        batch.put(Family.ITEMS, Arrays.copyOf(key(length), length), new byte[] {1});
+        store.write(batch);
+        store.flush();
+    }
+
+    private Path manifest() throws IOException {
+        Path database = store.databaseDirectory();
+        return database.resolve(Files.readString(database.resolve("CURRENT")).strip());
     }
 
     @Test

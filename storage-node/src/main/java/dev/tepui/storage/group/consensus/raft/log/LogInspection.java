@@ -1,6 +1,7 @@
 package dev.tepui.storage.group.consensus.raft.log;
 
 import dev.tepui.storage.group.consensus.raft.log.SyncedPositions.Position;
+import dev.tepui.storage.group.store.rocksdb.RocksFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A crash leaves a torn tail: arbitrary pages of the last write, which was never acknowledged. That is not data
  * loss. It is data loss if {@link SyncedPositions} records more, or if readable data follows the corruption, because
- * each write is synced before the next one starts.
+ * each write is synced before the next one starts. The last sequence number shows the loss, because
+ * {@link RocksFiles#exposeDamagedHeaders} ensures that a recovery skips no record.
  */
 final class LogInspection {
     private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
@@ -47,12 +49,13 @@ final class LogInspection {
         this.synced = synced;
     }
 
-    /** Marks the groups that have lost data, and preserves the unmodified files under {@code kept}. */
+    /** Marks the groups that have lost data, and preserves the damaged files under {@code kept}. */
     static void run(Path directory, SyncedPositions synced, Path kept) throws RocksDBException, IOException {
         new LogInspection(directory, synced).run(kept);
     }
 
     private void run(Path kept) throws RocksDBException, IOException {
+        RocksFiles.exposeDamagedHeaders(directory);
         Content now = read(WALRecoveryMode.PointInTimeRecovery);
         // A higher sequence means that another version, which records no positions, has written, or that this one was
         // just killed.

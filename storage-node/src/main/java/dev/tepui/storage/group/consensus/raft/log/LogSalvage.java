@@ -166,6 +166,7 @@ public final class LogSalvage {
 
     private void copyGroups(Path directory, SyncedPositions synced, LogStore target, IntPredicate isWanted)
             throws RocksDBException, IOException {
+        RocksFiles.exposeDamagedHeaders(directory);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (LogOptions options = new LogOptions();
                 RocksDB source = RocksDB.openReadOnly(
