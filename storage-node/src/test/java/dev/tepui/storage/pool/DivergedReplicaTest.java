@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.statemachine.Machines;
+import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
@@ -16,9 +18,13 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.PoolInProcess.Node;
+import dev.tepui.storage.pool.damage.Incident.Stage;
+import dev.tepui.storage.pool.repair.ReplicaRepairs;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +81,44 @@ class DivergedReplicaTest {
                     .containsExactly(new Difference(
                             new StateKey("items", new Bytes(STORED_KEY)), List.of(diverged.self.address())));
         }
+    }
+
+    /** The check of the free space is part of the repair's decision, so the new damage arrives just before its act. */
+    @Test
+    void shouldNotDiscardAReplicaWhoseDamageIsReportedAfterTheDecision() {
+        Node damaged = pool.nodes.getFirst();
+        LongSupplier roomy = damaged.freeBytes;
+        damaged.freeBytes = () -> {
+            if (isDecidingARepair() && damaged.incidents.all().size() == 1) {
+                // A member without free space verifies no further copy.
+                pool.nodes.stream().skip(1).forEach(other -> other.freeBytes = () -> 0);
+                damaged.incidents.report(divergenceOf(Replica.CATALOGUE), "simulated");
+            }
+            return roomy.getAsLong();
+        };
+
+        damaged.incidents.report(divergenceOf(0), "simulated");
+
+        await().atMost(PoolInProcess.PATIENCE)
+                .until(() -> damaged.incidents.all().getFirst().stage() != Stage.CONFIRMED);
+        assertThat(damaged.incidents.all()).hasSize(2);
+        assertThat(damaged.incidents.all().getLast().stage()).isEqualTo(Stage.CONFIRMED);
+
+        pool.nodes.forEach(node -> node.freeBytes = roomy);
+        await().atMost(PoolInProcess.PATIENCE)
+                .until(() -> damaged.incidents.in(Stage.REPAIRED).size() == 2);
+    }
+
+    /** Only the last decision of a repair runs on the membership's thread. */
+    private static boolean isDecidingARepair() {
+        return Thread.currentThread().getName().startsWith("membership")
+                && Stream.of(Thread.currentThread().getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(ReplicaRepairs.class.getName()));
+    }
+
+    private static Damage divergenceOf(int group) {
+        Store.Range own = new Store.Range(Family.STATISTICS, StoreLayout.groupFrom(group), StoreLayout.groupTo(group));
+        return new Damage(Damage.Extent.RECORDS, Damage.Finder.COMPARISON, null, own, own);
     }
 
     /** Keeps requesting passes and writing, until both groups have passed one that began after this call. */

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -84,7 +85,9 @@ final class PoolInProcess implements AutoCloseable {
         /** The recovery epoch that it is configured with. */
         long requiredEpoch;
 
+        volatile LongSupplier freeBytes = () -> 1L << 39;
         volatile PoolMember pool;
+        Incidents incidents;
         Store openStore;
         ReplicaComparisons comparisons;
         private final Path root;
@@ -104,7 +107,7 @@ final class PoolInProcess implements AutoCloseable {
 
         void start() {
             crashes.begin();
-            Incidents incidents = new Incidents(
+            incidents = new Incidents(
                     root, System::currentTimeMillis, members.zones().size() > 1);
             directory = NodeDirectory.open(root, "default", self.host(), incidents);
             if (!directory.node().formed()) {
@@ -137,7 +140,7 @@ final class PoolInProcess implements AutoCloseable {
                     self,
                     time,
                     new LocalVectors.Storage(new VectorMemory(1 << 20), new HnswFiles(directory.hnsw(), null)),
-                    new ResourcePressure.Volume(() -> 1L << 40, () -> 1L << 39, 0),
+                    new ResourcePressure.Volume(() -> 1L << 40, () -> freeBytes.getAsLong(), 0),
                     new CpuUsage(() -> 1, () -> 0, () -> -1, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));

@@ -279,11 +279,13 @@ public final class ReplicaRepairs implements Worker {
         return copies.verify(cramped.stream().map(Replica::group).toList())
                 .thenAcceptAsync(
                         health -> {
-                            tryDiscard(cramped.stream()
-                                    .filter(Replica::needsSpaceOfItsState)
-                                    .map(Replica::group)
-                                    .filter(copies.verified(health)::contains)
-                                    .collect(Collectors.toCollection(TreeSet::new)));
+                            tryDiscard(
+                                    cramped.stream()
+                                            .filter(Replica::needsSpaceOfItsState)
+                                            .map(Replica::group)
+                                            .filter(copies.verified(health)::contains)
+                                            .collect(Collectors.toCollection(TreeSet::new)),
+                                    health);
                             copies.forgetVerified();
                         },
                         parts.blocking());
@@ -307,8 +309,7 @@ public final class ReplicaRepairs implements Worker {
                             // A group that rejoins would lose its state again if the files came back.
                             sources.release(mayReturn ? Set.of() : plan.verified());
                             if (placement.version() == plan.placement().version()) {
-                                perform(
-                                        Stage.SET_ASIDE,
+                                performForSetAside(
                                         plan.forSetAside(missing, () -> mayReturn && quarantine.isReadableAgain()),
                                         health);
                             }
@@ -316,81 +317,100 @@ public final class ReplicaRepairs implements Worker {
                         parts.blocking());
     }
 
-    private CompletionStage<Void> repairConfirmed() {
-        if (confirmed().isEmpty() || !incidents.hasOtherCopies()) {
-            obstacles.clear(Stage.CONFIRMED);
-            return DONE;
-        }
-        return copies.verify(groupsOf(confirmed())).thenCompose(health -> {
-            RepairPlanner.Step step = stepForConfirmed(health);
-            if (step instanceof Wait) {
-                perform(Stage.CONFIRMED, step, health);
-                return DONE;
-            }
-            obstacles.clear(Stage.CONFIRMED);
-            return actAfter(rechecks.run(confirmed()))
-                    .thenCompose(checked -> copies.poll())
-                    .thenAcceptAsync(
-                            latest -> {
-                                if (!confirmed().isEmpty()) {
-                                    perform(Stage.CONFIRMED, stepForConfirmed(latest), latest);
-                                }
-                            },
-                            parts.blocking());
-        });
-    }
-
-    private RepairPlanner.Step stepForConfirmed(PoolHealth health) {
-        List<Incident> confirmed = confirmed();
-        return plan(health).forConfirmed(confirmed, groupsOf(confirmed));
-    }
-
-    private List<Incident> confirmed() {
-        return RepairPlanner.nextToRepair(incidents.in(Stage.CONFIRMED));
-    }
-
-    private Set<Integer> groupsOf(List<Incident> some) {
-        return isolation.groupsOf(some.stream().map(Incident::damage));
-    }
-
-    /** Only a wait may be performed outside the blocking thread. */
-    private void perform(Stage stage, RepairPlanner.Step step, PoolHealth health) {
-        if (step instanceof Wait wait) {
-            obstacles.record(stage, wait);
-            if (wait.isForQuorum() && health.hasRepairingNeighbour()) {
-                obstacles.excuse(stage);
-            }
+    private void performForSetAside(RepairPlanner.Step step, PoolHealth health) {
+        if (recordIfWaiting(Stage.SET_ASIDE, step, health)) {
             return;
         }
-        obstacles.clear(stage);
         switch ((Act) step) {
-            case DISCARD_REPLICAS -> discard(confirmed());
-            case RESTART_TO_REPLACE_STORE -> {
-                incidents.advance(
-                        incident ->
-                                incident.stage() == stage && incident.damage().isInStore(),
-                        Stage.REPLACEABLE);
-                restartRequired.complete("the next start replaces damaged files");
-            }
-            case RESTART_TO_SALVAGE_LOG -> restartRequired.complete("the next start replaces damaged files");
             case RESTART_TO_BRING_BACK -> restartRequired.complete("the files that were set aside are readable again");
             case DELETE_SET_ASIDE -> {
                 quarantine.delete();
-                incidents.advance(incident -> incident.stage() == stage, Stage.REBUILDING);
+                incidents.advance(incident -> incident.stage() == Stage.SET_ASIDE, Stage.REBUILDING);
                 copies.forgetVerified();
             }
             default -> throw new IllegalArgumentException(step.toString());
         }
     }
 
-    private void discard(List<Incident> confirmed) {
-        if (!tryDiscard(groupsOf(confirmed))) {
+    /**
+     * Damage that is reported meanwhile has neither a verified copy nor a second read, so it waits for the next run.
+     */
+    private CompletionStage<Void> repairConfirmed() {
+        List<Incident> selected = confirmed();
+        if (selected.isEmpty() || !incidents.hasOtherCopies()) {
+            obstacles.clear(Stage.CONFIRMED);
+            return DONE;
+        }
+        return copies.verify(groupsOf(selected)).thenCompose(health -> {
+            if (recordIfWaiting(Stage.CONFIRMED, plan(health).forConfirmed(selected, groupsOf(selected)), health)) {
+                return DONE;
+            }
+            return actAfter(rechecks.run(selected))
+                    .thenCompose(checked -> copies.poll())
+                    .thenAcceptAsync(
+                            latest -> repairRechecked(
+                                    confirmed().stream().filter(among(selected)).toList(), latest),
+                            parts.blocking());
+        });
+    }
+
+    /** Decides and acts on the same incidents and groups. */
+    private void repairRechecked(List<Incident> rechecked, PoolHealth health) {
+        if (rechecked.isEmpty()) {
             return;
         }
+        Set<Integer> groups = groupsOf(rechecked);
+        RepairPlanner.Step step = plan(health).forConfirmed(rechecked, groups);
+        if (recordIfWaiting(Stage.CONFIRMED, step, health)) {
+            return;
+        }
+        switch ((Act) step) {
+            case DISCARD_REPLICAS -> {
+                if (tryDiscard(groups, health)) {
+                    discardFiles(rechecked);
+                }
+            }
+            case RESTART_TO_REPLACE_STORE -> {
+                incidents.advance(
+                        among(rechecked).and(incident -> incident.damage().isInStore()), Stage.REPLACEABLE);
+                restartRequired.complete("the next start replaces damaged files");
+            }
+            case RESTART_TO_SALVAGE_LOG -> restartRequired.complete("the next start replaces damaged files");
+            default -> throw new IllegalArgumentException(step.toString());
+        }
+    }
+
+    private List<Incident> confirmed() {
+        return RepairPlanner.nextToRepair(incidents.in(Stage.CONFIRMED));
+    }
+
+    /** Selects the current versions of incidents, if they are still confirmed. */
+    private static Predicate<Incident> among(List<Incident> earlier) {
+        return incident -> incident.stage() == Stage.CONFIRMED
+                && earlier.stream().anyMatch(one -> one.damage().isSameAs(incident.damage()));
+    }
+
+    private Set<Integer> groupsOf(List<Incident> some) {
+        return isolation.groupsOf(some.stream().map(Incident::damage));
+    }
+
+    /** Records or clears the obstacle of a stage, and returns whether the step is a wait. */
+    private boolean recordIfWaiting(Stage stage, RepairPlanner.Step step, PoolHealth health) {
+        if (!(step instanceof Wait wait)) {
+            obstacles.clear(stage);
+            return false;
+        }
+        obstacles.record(stage, wait);
+        if (wait.isForQuorum() && health.hasRepairingNeighbour()) {
+            obstacles.excuse(stage);
+        }
+        return true;
+    }
+
+    private void discardFiles(List<Incident> confirmed) {
         for (Incident incident : confirmed) {
             Damage damage = incident.damage();
-            Predicate<Incident> same =
-                    other -> other.stage() == Stage.CONFIRMED && other.damage().isSameAs(damage);
+            Predicate<Incident> same = among(List.of(incident));
             if (damage.extent() != Extent.TABLE_FILE || parts.store().tryDiscard(damage)) {
                 incidents.advance(same, Stage.REBUILDING);
             } else {
@@ -400,7 +420,10 @@ public final class ReplicaRepairs implements Worker {
         copies.forgetVerified();
     }
 
-    private boolean tryDiscard(Set<Integer> groups) {
+    private boolean tryDiscard(Set<Integer> groups, PoolHealth health) {
+        if (!copies.verified(health).containsAll(groups)) {
+            throw new IllegalStateException("cannot discard the groups " + groups + " without verified copies");
+        }
         stopReplicas(groups);
         if (!parts.replicas().bootstraps().isEmpty()) {
             // A split has just passed data to a group that has not been verified. The replicas start again.
