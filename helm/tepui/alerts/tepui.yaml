@@ -69,6 +69,16 @@ groups:
             The operator has reported this for 15 minutes. To see why, run kubectl -n {{ $labels.pool_namespace }}
             describe storagepool {{ $labels.pool }}.
           runbook_url: "docs/monitoring.md#tepuipoolnotready"
+      - alert: TepuiDataLost
+        expr: max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_data_lost) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} has lost its data
+          description: >-
+            All its members are empty. Delete nothing, because the previous volumes may still exist. The pool's
+            condition Ready reports what to do.
+          runbook_url: "docs/monitoring.md#tepuidatalost"
       - alert: TepuiPoolChangeStuck
         expr: >-
           time() - max by (namespace, job, pool_namespace, pool)
@@ -397,8 +407,8 @@ groups:
             The {{ $labels.kind }} {{ $labels.consumer }} of table {{ $labels.table }} in pool
             {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }} has dropped changes
           description: >-
-            The changes reached the sink's maximum record age before they were delivered. Resynchronize the receiver
-            from the table.
+            The changes reached the sink's maximum record age, or the sink was removed, before they were delivered.
+            Resynchronize the receiver from the table.
           runbook_url: "docs/monitoring.md#tepuichangeslost"
       - alert: TepuiRegionUnreachable
         # Not every member sends to every region, so one member that reaches the region is enough.

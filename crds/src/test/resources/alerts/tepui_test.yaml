@@ -440,6 +440,28 @@ tests:
               description: The operator has reported this for 15 minutes. To see why, run kubectl -n shop describe storagepool default.
               runbook_url: docs/monitoring.md#tepuipoolnotready
 
+  - name: lost data is reported at the first evaluation, and once for both operator replicas
+    interval: 1m
+    input_series:
+      - series: tepui_operator_pool_data_lost{namespace="tepui-system", job="tepui", pod="one", pool_namespace="shop", pool="default"}
+        values: 0x4 1x2
+      - series: tepui_operator_pool_data_lost{namespace="tepui-system", job="tepui", pod="two", pool_namespace="shop", pool="default"}
+        values: 0x4 1x2
+      - series: tepui_operator_pool_data_lost{namespace="tepui-system", job="tepui", pod="one", pool_namespace="lab", pool="default"}
+        values: 0x7
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TepuiDataLost
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: TepuiDataLost
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: tepui-system, job: tepui, pool_namespace: shop, pool: default}
+            exp_annotations:
+              summary: Pool shop/default has lost its data
+              description: All its members are empty. Delete nothing, because the previous volumes may still exist. The pool's condition Ready reports what to do.
+              runbook_url: docs/monitoring.md#tepuidatalost
+
   - name: a change is stuck only while it makes no progress
     interval: 1m
     input_series:
@@ -944,7 +966,7 @@ tests:
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: orders, kind: sink, consumer: mail}
             exp_annotations:
               summary: The sink mail of table orders in pool shop/default has dropped changes
-              description: The changes reached the sink's maximum record age before they were delivered. Resynchronize the receiver from the table.
+              description: The changes reached the sink's maximum record age, or the sink was removed, before they were delivered. Resynchronize the receiver from the table.
               runbook_url: docs/monitoring.md#tepuichangeslost
       - eval_time: 15m
         alertname: TepuiDeadLetters
@@ -971,7 +993,7 @@ tests:
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: orders, kind: sink, consumer: mail}
             exp_annotations:
               summary: The sink mail of table orders in pool shop/default has dropped changes
-              description: The changes reached the sink's maximum record age before they were delivered. Resynchronize the receiver from the table.
+              description: The changes reached the sink's maximum record age, or the sink was removed, before they were delivered. Resynchronize the receiver from the table.
               runbook_url: docs/monitoring.md#tepuichangeslost
       - eval_time: 15m
         alertname: TepuiDeadLetters

@@ -8,6 +8,7 @@ import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
+import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
@@ -93,6 +94,12 @@ public final class ResourceMetrics {
     private static Stream<PoolGauge> protection(MeterRegistry registry) {
         return Stream.of(
                 new PoolGauge(
+                        MultiGauge.builder("tepui.operator.pool.data.lost")
+                                .description("1 if all members of a pool that held data are empty, otherwise 0. The"
+                                        + " condition Ready then has the reason DataLost.")
+                                .register(registry),
+                        pool -> Optional.of(hasLostData(pool) ? 1L : 0L)),
+                new PoolGauge(
                         MultiGauge.builder("tepui.operator.pool.copies")
                                 .description("The number of zones, and so of copies, of a pool that has bootstrapped.")
                                 .register(registry),
@@ -114,6 +121,12 @@ public final class ResourceMetrics {
                         pool -> Tags.of(
                                 "reason",
                                 growthBlocked(pool).map(Condition::getReason).orElse(""))));
+    }
+
+    private static boolean hasLostData(StoragePool pool) {
+        return Conditions.find(conditions(pool), ConditionType.READY)
+                .filter(ready -> ConditionReason.DATA_LOST.value().equals(ready.getReason()))
+                .isPresent();
     }
 
     private static Optional<Condition> growthBlocked(StoragePool pool) {

@@ -83,9 +83,26 @@ class MetricsTest {
         assertThat(scrapePools()).isEmpty();
     }
 
+    @Test
+    void shouldReportLostDataOnlyForThatReason() {
+        StoragePool lost = pool("shop", "False");
+        lost.getStatus().getConditions().getFirst().setReason("DataLost");
+        StoragePool starting = pool("lab", "False");
+        starting.getStatus().getConditions().getFirst().setReason("Forming");
+
+        ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(lost, starting, pool("new", null)));
+
+        assertThat(scrapePools("tepui.operator.pool.data.lost"))
+                .isEqualTo(Map.of("shop/default", 1.0, "lab/default", 0.0, "new/default", 0.0));
+    }
+
     private Map<String, Double> scrapePools() {
+        return scrapePools("tepui.operator.pool.ready");
+    }
+
+    private Map<String, Double> scrapePools(String metric) {
         registry.forEachMeter(meter -> meter.measure().forEach(Measurement::getValue));
-        return registry.find("tepui.operator.pool.ready").gauges().stream()
+        return registry.find(metric).gauges().stream()
                 .collect(Collectors.toMap(
                         gauge -> gauge.getId().getTag("pool_namespace") + "/"
                                 + gauge.getId().getTag("pool"),
