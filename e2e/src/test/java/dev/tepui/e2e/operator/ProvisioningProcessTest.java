@@ -192,20 +192,6 @@ class ProvisioningProcessTest {
         awaitInPool("Shop.Orders_2026");
     }
 
-    @Test
-    void shouldRejectARequestForAPolicyThatThePoolWouldNotEnforce() throws Exception {
-        Set<String> before = resources();
-        ObjectNode request = (ObjectNode) golden("create-table.json");
-
-        Response response = client.post(
-                PREFIX,
-                request.put("TableName", "guarded").put("ResourcePolicy", "{}").toString());
-
-        assertThat(response.status()).isEqualTo(409);
-        assertThat(response.message()).contains("spec.authentication: Required");
-        assertThat(before).containsAll(resources());
-    }
-
     /** Runs concurrently, because each table takes several seconds to create and delete. */
     @Test
     void shouldFindAResourceNameForEveryTableName() throws Exception {

@@ -132,6 +132,17 @@ class TableChangesProcessTest {
     }
 
     @Test
+    void shouldRejectANewTableWithAPolicyThatThePoolWouldNotEnforce() throws Exception {
+        String request = createTable("unguarded").replaceFirst("\\{", "{\"ResourcePolicy\": \"{}\", ");
+
+        Response response = client.post(PREFIX, request);
+
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(response.message()).contains("spec.authentication: Required");
+        assertThat(api.get(TABLES + "unguarded").has("spec")).isFalse();
+    }
+
+    @Test
     void shouldReplaceOnlyTheExpectedPolicy() throws Exception {
         create("guarded");
 
