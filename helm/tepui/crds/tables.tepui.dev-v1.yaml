@@ -1319,9 +1319,9 @@ spec:
                       minimum: -1.0
                       type: "integer"
                     name:
-                      description: "The name of the sink, a DNS label. Renaming a\
-                        \ sink discards its undelivered changes and creates a new\
-                        \ sink."
+                      description: "The name of the sink, a DNS label. A renamed sink\
+                        \ continues from its position, if its destination and its\
+                        \ starting position are unchanged."
                       maxLength: 63
                       type: "string"
                       x-kubernetes-validations:

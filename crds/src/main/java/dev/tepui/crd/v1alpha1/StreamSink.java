@@ -17,8 +17,8 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StreamSink(
         @Required
-        @JsonPropertyDescription("The name of the sink, a DNS label. Renaming a sink discards its undelivered"
-                + " changes and creates a new sink.")
+        @JsonPropertyDescription("The name of the sink, a DNS label. A renamed sink continues from its position, if"
+                + " its destination and its starting position are unchanged.")
         @Size(max = 63)
         String name,
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * target      00 · format 1
  *             01 · function name
  *             02 · number varint · server* · topic · format 1 · compression 1 · dead-letter topic
- * table sink  sink · since varint · (start × 16 + status) 1
+ * table sink  sink · since varint · (start × 16 + status) 1 [· first name]
  * </pre>
  *
  * Event names are a bit for each kind of change, by its number. The dead-letter URL and topic and the Secrets are
@@ -41,6 +41,9 @@ final class SinkCodec {
 
     /** Another such bit, from pool version 12 on: the extension follows. */
     private static final int EXTENDED = 0x40;
+
+    /** A bit in the status byte of a table's sink, from pool version 16 on: its first name follows. */
+    private static final int RENAMED = 0x80;
 
     private static final int START_FACTOR = 16;
     private static final int HTTP = 0;
@@ -182,8 +185,12 @@ final class SinkCodec {
         out.putVarint(sinks.all().size());
         for (TableSink sink : sinks.all()) {
             put(out, sink.sink());
-            out.putVarint(sink.since())
-                    .putByte(STARTS.code(sink.start()) * START_FACTOR + EnumCodes.SINK_STATUS.code(sink.status()));
+            boolean renamed = !sink.firstName().equals(sink.name());
+            int state = STARTS.code(sink.start()) * START_FACTOR + EnumCodes.SINK_STATUS.code(sink.status());
+            out.putVarint(sink.since()).putByte(state | (renamed ? RENAMED : 0));
+            if (renamed) {
+                out.putString(sink.firstName());
+            }
         }
     }
 
@@ -196,11 +203,11 @@ final class SinkCodec {
         long since = in.getVarint();
         int state = in.getByte();
         TableSink.Status status = EnumCodes.SINK_STATUS.find(state % START_FACTOR);
-        Start start = STARTS.find(state / START_FACTOR);
+        Start start = STARTS.find((state & ~RENAMED) / START_FACTOR);
         if (status == null || start == null) {
             throw new EncodingException("unknown sink status " + state);
         }
-        return new TableSink(sink, since, status, start);
+        return new TableSink(sink, since, status, start, (state & RENAMED) == 0 ? sink.name() : in.getString());
     }
 
     private static Set<Change.Kind> eventNames(int bits) {

@@ -84,7 +84,9 @@ public enum PoolFeature {
     /** The retry of a control-plane request runs again if the catalogue has rejected an earlier attempt. */
     RETRIED_REJECTIONS(15),
     /** Deleted tables and backups can be kept. A deleted table's sinks drain, and its streams outlive it. */
-    UNDOABLE_DELETIONS(16, "Deleted tables and backups can be kept");
+    UNDOABLE_DELETIONS(16, "Deleted tables and backups can be kept"),
+    /** A renamed sink continues from its position. */
+    SINK_RENAMES(16);
 
     private final int since;
     private final String promise;

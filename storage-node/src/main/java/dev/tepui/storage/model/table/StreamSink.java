@@ -30,6 +30,10 @@ public record StreamSink(
         this(name, endpoint, batchSize, selection, retryPolicy, Batching.IMMEDIATE, Start.LATEST);
     }
 
+    StreamSink withName(String changed) {
+        return new StreamSink(changed, endpoint, batchSize, selection, retryPolicy, batching, start);
+    }
+
     /** Whether the sink uses a setting that requires {@code PoolFeature.SINK_INTEGRATIONS}. */
     public boolean usesIntegrations() {
         return !(endpoint.target() instanceof SinkTarget.Http http

@@ -2,8 +2,10 @@ package dev.tepui.storage.model.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * The stream sinks of a table, including those being stopped. Immutable. Pure.
@@ -42,6 +44,41 @@ public record StreamSinks(List<TableSink> all) {
         present.values().forEach(gone -> after.add(gone.with(TableSink.Status.STOPPING)));
         all.stream().filter(sink -> !sink.isWanted()).forEach(after::add);
         return new StreamSinks(List.copyOf(after));
+    }
+
+    /**
+     * Gives each sink that the desired list lacks the name of a new one with the same destination and starting
+     * position, so that {@link #withDesired} treats it as changed. Sinks that select the same changes are paired first.
+     */
+    StreamSinks withNamesOf(List<StreamSink> desired) {
+        return withNamesOf(desired, (one, other) -> one.selection().equals(other.selection()))
+                .withNamesOf(desired, (one, other) -> true);
+    }
+
+    private StreamSinks withNamesOf(List<StreamSink> desired, BiPredicate<StreamSink, StreamSink> isAlike) {
+        List<StreamSink> added = new ArrayList<>(desired);
+        wanted().forEach(sink -> added.removeIf(other -> other.name().equals(sink.name())));
+        List<TableSink> after = new ArrayList<>();
+        for (TableSink sink : all) {
+            boolean isOmitted = sink.isWanted()
+                    && desired.stream().noneMatch(other -> other.name().equals(sink.name()));
+            Optional<StreamSink> successor = added.stream()
+                    .filter(other -> isOmitted && continues(sink.sink(), other) && isAlike.test(sink.sink(), other))
+                    .findFirst();
+            successor.ifPresent(added::remove);
+            after.add(successor
+                    .map(other -> sink.with(sink.sink().withName(other.name())))
+                    .orElse(sink));
+        }
+        return new StreamSinks(List.copyOf(after));
+    }
+
+    private static boolean continues(StreamSink earlier, StreamSink later) {
+        return earlier.start() == later.start()
+                && earlier.endpoint()
+                        .target()
+                        .describe()
+                        .equals(later.endpoint().target().describe());
     }
 
     /** Returns the sinks after all groups have been informed of the desired ones. */

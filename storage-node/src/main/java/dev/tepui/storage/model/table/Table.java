@@ -176,6 +176,11 @@ public record Table(
         return sinks.equals(present) ? this : activatedWith(consumers.withDesiredSinks(sinks));
     }
 
+    /** Returns a copy whose sinks have the new names that they have in a desired list. */
+    public Table withSinkNamesOf(List<StreamSink> desired) {
+        return withConsumers(consumers.withSinks(consumers.sinks().withNamesOf(desired)));
+    }
+
     /** Returns how many table numbers the new global secondary and vector indexes of a definition need. */
     public int numbersTakenBy(TableDefinition changed) {
         return consumers.indexes().numbersTakenBy(changed.placedIndexes());

@@ -9,8 +9,14 @@ import dev.tepui.storage.model.changelog.Capture;
  * @param since the version of the table's {@link Consumers} at which it started, which distinguishes it from an earlier
  *     sink of the same name
  * @param start where it started; later changes to the configuration do not affect this
+ * @param firstName the name with which it started, and under which groups store its position
  */
-public record TableSink(StreamSink sink, long since, Status status, StreamSink.Start start) {
+public record TableSink(StreamSink sink, long since, Status status, StreamSink.Start start, String firstName) {
+    /** A sink that has not been renamed. */
+    public TableSink(StreamSink sink, long since, Status status, StreamSink.Start start) {
+        this(sink, since, status, start, sink.name());
+    }
+
     /** A sink that starts as its configuration specifies. */
     public TableSink(StreamSink sink, long since, Status status) {
         this(sink, since, status, sink.start());
@@ -50,13 +56,13 @@ public record TableSink(StreamSink sink, long since, Status status, StreamSink.S
     }
 
     TableSink with(Status changed) {
-        return new TableSink(sink, since, changed, start);
+        return new TableSink(sink, since, changed, start, firstName);
     }
 
     /** Returns this sink with a new configuration. It continues from its current position. */
     TableSink with(StreamSink changed) {
         boolean sameImages =
                 changed.selection().images().equals(sink.selection().images());
-        return new TableSink(changed, since, sameImages ? status : Status.STARTING, start);
+        return new TableSink(changed, since, sameImages ? status : Status.STARTING, start, firstName);
     }
 }

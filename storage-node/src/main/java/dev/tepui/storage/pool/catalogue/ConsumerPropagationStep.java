@@ -45,7 +45,7 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
 
     /** Returns the name under which groups retain changes for a sink. */
     public static String captureOf(TableSink sink) {
-        return Capture.SINK_PREFIX + sink.since() + " " + sink.name();
+        return Capture.SINK_PREFIX + sink.since() + " " + sink.firstName();
     }
 
     /** Returns the name under which groups retain changes for an archive. */

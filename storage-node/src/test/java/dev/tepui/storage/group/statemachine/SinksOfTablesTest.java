@@ -7,6 +7,7 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;
@@ -14,6 +15,7 @@ import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the catalogue manages stream sinks. */
@@ -75,12 +77,7 @@ class SinksOfTablesTest {
         declare(sink("shop", "http://shop"));
         settle();
 
-        declare(new StreamSink(
-                "shop",
-                new StreamSink.Endpoint("http://shop", 10, null),
-                100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
-                new StreamSink.RetryPolicy(-1, -1)));
+        declare(keysOnly("shop"));
 
         assertThat(now().consumers().areSettled()).isFalse();
         assertThat(now().status()).isEqualTo(Table.Status.ACTIVE);
@@ -113,6 +110,61 @@ class SinksOfTablesTest {
         settle();
 
         assertThat(now().consumers().sinks().all()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepThePositionsOfRenamedSinks() {
+        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since()));
+        declare(sink("shop", "http://shop"), keysOnly("keys"), sink("audit", "http://audit"));
+        settle();
+        List<String> captures = capturesOf("shop", "keys", "audit");
+
+        declare(keysOnly("ids"), sink("store", "http://shop"), sink("ledger", "http://ledger"));
+
+        assertThat(capturesOf("store", "ids")).isEqualTo(captures.subList(0, 2));
+        assertThat(capturesOf("ledger")).as("another destination").doesNotContainAnyElementsOf(captures);
+    }
+
+    @Test
+    void shouldUpdateGroupsWhenARenamedSinkNeedsOtherImages() {
+        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since()));
+        declare(sink("shop", "http://shop"));
+        settle();
+        List<String> captures = capturesOf("shop");
+        long version = now().consumers().version();
+
+        declare(keysOnly("keys"));
+
+        assertThat(capturesOf("keys")).isEqualTo(captures);
+        assertThat(now().consumers().version()).isGreaterThan(version);
+    }
+
+    /** Members of the previous release apply the same entry, and must reach the same state. */
+    @Test
+    void shouldReplaceARenamedSinkUntilThePoolIsUpgraded() {
+        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since() - 1));
+        declare(sink("shop", "http://shop"));
+        settle();
+        List<String> captures = capturesOf("shop");
+
+        declare(sink("store", "http://shop"));
+
+        assertThat(capturesOf("store")).isNotEqualTo(captures);
+    }
+
+    private List<String> capturesOf(String... names) {
+        return Stream.of(names)
+                .map(name -> ConsumerPropagationStep.captureOf(sink(now(), name)))
+                .toList();
+    }
+
+    private static StreamSink keysOnly(String name) {
+        return new StreamSink(
+                name,
+                new StreamSink.Endpoint("http://shop", 10, null),
+                100,
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
+                new StreamSink.RetryPolicy(-1, -1));
     }
 
     private Table declare(StreamSink... sinks) {

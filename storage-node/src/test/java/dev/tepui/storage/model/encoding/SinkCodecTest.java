@@ -41,6 +41,19 @@ class SinkCodecTest {
         in.expectEnd();
     }
 
+    @Test
+    void shouldAppendTheFirstNameOfARenamedSink() {
+        StreamSink sink = sink(new SinkTarget.Function("f"), Start.SNAPSHOT);
+        StreamSinks sinks =
+                new StreamSinks(List.of(new TableSink(sink, 2, TableSink.Status.ACTIVE, Start.SNAPSHOT, "r")));
+        BinaryWriter out = new BinaryWriter(64);
+
+        SinkCodec.put(out, sinks);
+
+        assertThat(HexFormat.of().formatHex(out.toByteArray())).endsWith("02a10172");
+        assertThat(SinkCodec.getAll(new BinaryReader(out.toByteArray()))).isEqualTo(sinks);
+    }
+
     private static StreamSink sink(SinkTarget target, Start start) {
         return new StreamSink(
                 "s",

@@ -330,7 +330,8 @@ public record CatalogueTransition(CatalogueRecords records) {
     }
 
     private Reply replace(Table table, DesiredTable wanted, Counters counters, WriteBatch writes) {
-        Table changed = wanted.applyTo(table, counters.nextTable());
+        boolean mayRename = wanted.sinks() != null && PoolFeature.SINK_RENAMES.isIn(counters.poolVersion());
+        Table changed = wanted.applyTo(mayRename ? table.withSinkNamesOf(wanted.sinks()) : table, counters.nextTable());
         if (changed.equals(table)) {
             return new Reply.TableIs(table);
         }
