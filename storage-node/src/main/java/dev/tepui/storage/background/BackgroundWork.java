@@ -44,6 +44,7 @@ import dev.tepui.storage.background.migration.source.SourceSettings;
 import dev.tepui.storage.background.migration.source.SourceTable;
 import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.background.sink.CountingPropagationStep;
 import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.SyncDelays;
@@ -55,7 +56,6 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.catalogue.DeletedTableStep;
 import dev.tepui.storage.pool.catalogue.FinalBackupStep;
 import dev.tepui.storage.pool.catalogue.GenerationSealStep;
@@ -259,8 +259,8 @@ public final class BackgroundWork implements AutoCloseable {
         return List.of(
                 sealing,
                 new TableReopenStep(groups),
+                new CountingPropagationStep(groups, parts.sinks().observer(), pool.clock(), parts.runner()),
                 new TableRemovalStep(groups, catalogue, finalBackups),
-                new ConsumerPropagationStep(groups),
                 new TableDrainStep(catalogue, sealing),
                 new RestoreSwitchStep(groups, catalogue, sealing),
                 new IndexCompletionStep(groups),

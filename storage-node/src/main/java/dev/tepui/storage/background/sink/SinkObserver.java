@@ -5,6 +5,8 @@ public interface SinkObserver {
     /** Reports the number of changes sent to the dead-letter target. */
     void deadLettered(String table, String sink, int changes);
 
-    /** Reports the number of changes that were too old and will never be delivered. */
+    /**
+     * Reports the number of changes that will never be delivered, because they were too old or their sink was removed.
+     */
     void dropped(String table, String sink, int changes);
 }

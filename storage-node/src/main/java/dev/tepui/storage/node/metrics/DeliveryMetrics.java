@@ -13,14 +13,19 @@ import io.prometheus.client.Counter;
 import io.prometheus.client.GaugeMetricFamily;
 import io.prometheus.client.Histogram;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Metrics for the delivery of changes to their consumers. Thread-safe. */
 public final class DeliveryMetrics implements DeliveryObserver, SinkObserver {
+    /** How long the series of a deleted table outlive its last dropped change, so that Prometheus scrapes them. */
+    static final long DROPPED_RETENTION_MILLIS = 900_000;
+
     private final Histogram seconds;
     private final Counter delivered;
     private final Counter failures;
@@ -28,6 +33,7 @@ public final class DeliveryMetrics implements DeliveryObserver, SinkObserver {
     private final Counter dropped;
     private final Counter indexUnits;
     private final TableLabels tables = new TableLabels();
+    private final Map<String, Long> droppedAtMillisByTable = new ConcurrentHashMap<>();
     private final LongSupplier epochMillis;
 
     public DeliveryMetrics(CollectorRegistry registry, LongSupplier epochMillis) {
@@ -120,12 +126,17 @@ public final class DeliveryMetrics implements DeliveryObserver, SinkObserver {
 
     @Override
     public void dropped(String table, String sink, int changes) {
+        droppedAtMillisByTable.put(table, epochMillis.getAsLong());
         dropped.labels(labels(table, SinkConsumers.KIND, sink)).inc(changes);
     }
 
-    /** Removes the series of tables that no longer exist. */
+    /** Removes the series of tables that no longer exist, unless they have recently dropped changes. */
     public void retainTables(Set<String> existing) {
-        for (String gone : tables.retainTables(existing)) {
+        long now = epochMillis.getAsLong();
+        droppedAtMillisByTable.values().removeIf(at -> now - at >= DROPPED_RETENTION_MILLIS);
+        Set<String> retained = new HashSet<>(existing);
+        retained.addAll(droppedAtMillisByTable.keySet());
+        for (String gone : tables.retainTables(retained)) {
             for (Counter counter : new Counter[] {delivered, failures, deadLetters, dropped, indexUnits}) {
                 TableLabels.remove(counter, gone);
             }

@@ -265,8 +265,8 @@ public enum Metric {
             "consumer"),
     DROPPED_CHANGES(
             "tepui_change_deliveries_dropped_total",
-            "Changes that were dropped because they reached a stream sink's maximum record age before they"
-                    + " were delivered.",
+            "Changes that were dropped because they reached a stream sink's maximum record age, or because the"
+                    + " sink was removed, before they were delivered.",
             "table",
             "kind",
             "consumer"),

@@ -59,6 +59,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
@@ -155,13 +156,19 @@ class MetricsTest {
     void shouldRemoveSeriesOfDroppedTablesAndReuseTheirLabelSlots() throws IOException {
         TableMetrics tables = new TableMetrics(registry);
         RequestMetrics requests = new RequestMetrics(registry, tables);
-        DeliveryMetrics deliveries = new DeliveryMetrics(registry, () -> 0);
+        AtomicLong now = new AtomicLong();
+        DeliveryMetrics deliveries = new DeliveryMetrics(registry, now::get);
         for (int i = 0; i < TableLabels.TABLES_MAX; i++) {
             useEverything("table-" + i, requests, tables, deliveries);
         }
         Set<String> kept = Set.of("table-7", "new");
         requests.retainTables(kept);
         tables.retainTables(kept);
+        deliveries.retainTables(kept);
+        assertThat(sample(Metric.DROPPED_CHANGES, "table-8", "sink", "sink"))
+                .as("dropped changes stay visible after the deletion")
+                .isEqualTo(1);
+        now.set(DeliveryMetrics.DROPPED_RETENTION_MILLIS);
         deliveries.retainTables(kept);
         useEverything("new", requests, tables, deliveries);
 
