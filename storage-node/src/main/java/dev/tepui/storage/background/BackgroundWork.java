@@ -220,16 +220,19 @@ public final class BackgroundWork implements AutoCloseable {
                 parts.expired())));
         add(tableScaling(pool, runner));
         add(new VectorLoader(pool.vectors(), runner));
-        add(new SpaceReclamation(parts.storage().store(), pool.resourcePressure()::disk, runner));
-        add(new KeptExpiry(pool, runner));
         evictor = add(new KeptTableEvictor(pool, parts.storage().store(), runner));
-        add(new CompactionPacer(
-                parts.storage().compactions(), parts.storage().syncs(), pool.resourcePressure()::disk, runner));
+        addSpaceReclamation(pool, parts.storage());
         JobScheduler.Parts jobParts = jobParts(parts);
         crashGuard = new CrashGuard(jobParts, parts.attempts());
         add(new JobScheduler(jobParts, works(parts, limits, crashGuard)));
         archiveWork = add(archiveWork(parts, limits));
         finalArchiving = archiveWork.finalArchiving(peers(pool));
+    }
+
+    private void addSpaceReclamation(PoolMember pool, Storage storage) {
+        add(new KeptExpiry(pool, runner));
+        add(new SpaceReclamation(storage.store(), pool.resourcePressure()::disk, runner));
+        add(new CompactionPacer(storage.compactions(), storage.syncs(), pool.resourcePressure()::disk, runner));
     }
 
     private <W extends Worker> W add(W worker) {

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +108,24 @@ class StoredDataTest {
             await().atMost(PATIENCE).until(() -> isEncrypted(encrypting.get("TEPUI_ADDRESS")));
             awaitAfterwards(client, questions);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("versionsWithKeptTables")
+    void shouldBringBackTheKeptTableOfEveryVersion(StoredVersion version) throws Exception {
+        Path data = version.unpack(directory.resolve("kept").resolve(version.toString()));
+        try (NodeInProcess node = NodeInProcess.start(version.environment(data))) {
+            node.awaitServing();
+
+            StoredDeletions.check(new Client(StoredDataWriter.ADDRESS));
+        }
+    }
+
+    static Stream<StoredVersion> versionsWithKeptTables() {
+        return versions().stream()
+                .filter(version -> version.expected()
+                        .getJsonObject("holds", new JsonObject())
+                        .containsKey("catalogue d"));
     }
 
     /** Clients cache the numbers of attribute lists for their whole lifetime. */

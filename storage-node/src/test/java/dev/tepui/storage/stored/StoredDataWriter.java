@@ -147,6 +147,7 @@ final class StoredDataWriter {
                         .equals("ENABLED"));
         await().atMost(PATIENCE)
                 .until(() -> client.admin("GET", "/v1/tables/feed", "").contains("\"lastFailure\""));
+        StoredDeletions.write(client);
         client.admin("POST", "/v1/groups/" + (GROUPS - 1) + "/split", "{}");
         await().atMost(PATIENCE).until(() -> {
             String status = client.admin("GET", "/v1/status", "");
@@ -237,7 +238,9 @@ final class StoredDataWriter {
                         "catalogue a",
                         "catalogue b",
                         "catalogue c",
+                        "catalogue d",
                         "catalogue g",
+                        "catalogue h",
                         "catalogue j",
                         "catalogue l",
                         "catalogue m",

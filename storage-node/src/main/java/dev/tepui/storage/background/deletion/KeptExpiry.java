@@ -1,8 +1,11 @@
 package dev.tepui.storage.background.deletion;
 
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Kept;
+import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
@@ -38,8 +41,9 @@ public final class KeptExpiry implements Worker {
     private CompletionStage<Void> round() {
         long now = pool.leads(Replica.CATALOGUE) ? pool.clock().millisOrZero() : 0;
         CompletionStage<Void> done = CompletableFuture.completedFuture(null);
-        for (Kept kept : pool.tables().current().kept().values()) {
-            if (kept.term().untilMillis() <= now) {
+        Catalogue catalogue = pool.tables().current();
+        for (Kept kept : catalogue.kept().values()) {
+            if (kept.term().untilMillis() <= now && !awaitsSinks(catalogue, kept)) {
                 Command purge = new Command.Purge(kept.id(), Command.PurgeCause.EXPIRED, now);
                 done = done.thenCompose(before -> pool.groups().write(Replica.CATALOGUE, purge))
                         .thenAccept(reply -> LOG.info(
@@ -50,5 +54,17 @@ public final class KeptExpiry implements Worker {
             }
         }
         return done;
+    }
+
+    /** Only a user may end the wait for a sink, unless the table's tenant has left the pool. */
+    private static boolean awaitsSinks(Catalogue catalogue, Kept kept) {
+        Table named = catalogue.get(kept.tableName());
+        return named != null
+                && named.id().equals(kept.id())
+                && catalogue
+                        .tenants()
+                        .find(kept.account())
+                        .map(Tenant::isActive)
+                        .orElse(true);
     }
 }

@@ -66,14 +66,16 @@ public record TenantAdmin(Tables tables, Groups groups, boolean hasObjectStore) 
     private AdminResponse list(Catalogue catalogue) {
         Takeover takeover = Takeover.of(catalogue);
         Map<Account, Integer> counts = Stream.concat(
-                        catalogue.tables().keySet().stream(),
+                        catalogue.tables().values().stream()
+                                .filter(table -> !catalogue.keeps(table))
+                                .map(Table::name),
                         takeover.held().stream().map(held -> held.lineage().name()))
                 .distinct()
                 .collect(Collectors.toMap(Account::of, name -> 1, Integer::sum));
         Set<Account> withCopies = Stream.concat(
                         catalogue.allBackups().map(backup -> backup.table().account()),
                         Stream.concat(
-                                catalogue.hidden().values().stream()
+                                catalogue.allTables().stream()
                                         .filter(catalogue::keeps)
                                         .map(Table::account),
                                 catalogue.jobs().values().stream().map(Job::account)))

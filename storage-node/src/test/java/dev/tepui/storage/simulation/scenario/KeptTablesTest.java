@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.admin.KeptState;
+import dev.tepui.admin.TenantEntry;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.simulation.cluster.Client;
@@ -176,6 +177,35 @@ class KeptTablesTest {
             deletions.awaitGone(TABLE);
             deletions.undo(id).expecting();
             assertThat(tables.scan(TABLE)).containsOnlyKeys("a", "b", "c");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWaitForASinkBeyondTheTermUntilAPurgeOrTheDepartureOfItsTenant(boolean isPurged) {
+        run(SimulatedAccount.RED, () -> {
+            sink.setDown(true);
+            put("c").expecting();
+            String id = deletions.begin(TABLE);
+            pass(Deletions.TERM);
+            assertThat(tables.state(TABLE).get("streamSinks")).hasSize(1);
+            assertThat(pool.read("/v1/accounts").body().findValuesAsText("tables"))
+                    .containsOnly("0");
+
+            if (isPurged) {
+                deletions.purge(id).expecting();
+            } else {
+                TenantEntry red = SimulatedAccount.RED.entry();
+                pool.register(new TenantEntry(
+                        red.account(),
+                        red.namespace(),
+                        red.uid(),
+                        TenantEntry.State.RETIRED,
+                        red.limits(),
+                        red.destinations()));
+            }
+
+            world.await("the removal of the items", () -> storedItemBytes() == 0);
         });
     }
 

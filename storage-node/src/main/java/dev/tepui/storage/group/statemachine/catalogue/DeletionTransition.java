@@ -12,6 +12,7 @@ import dev.tepui.storage.model.table.DeletedTables;
 import dev.tepui.storage.model.table.Generation.Phase;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.Table.Status;
+import java.util.List;
 
 /**
  * Applies the catalogue commands that drain, keep and bring back what is deleted. A deletion can be undone exactly
@@ -118,7 +119,8 @@ public record DeletionTransition(CatalogueRecords records, CatalogueTransition t
         Table deleting = (keepsStreams
                         ? DeletedTables.withStreamsEnded(table, kept.term().deletedAtMillis())
                         : DeletedTables.withoutStreams(table))
-                .withStatus(Status.DELETING);
+                .withStatus(Status.DELETING)
+                .withSinks(List.of());
         // An eviction cannot wait for the object store.
         return purge.cause() == Command.PurgeCause.EVICTED || kept.isPastRecoveryPeriod(table, purge.nowMillis())
                 ? DeletedTables.withoutRecoveryWindow(deleting)
