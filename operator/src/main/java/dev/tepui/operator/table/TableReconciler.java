@@ -33,6 +33,7 @@ import dev.tepui.operator.plan.access.CredentialsPlan;
 import dev.tepui.operator.plan.access.SecretProblem;
 import dev.tepui.operator.plan.table.PlaceholderPlan;
 import dev.tepui.operator.plan.table.RestorePlan;
+import dev.tepui.operator.plan.table.SinkDraining;
 import dev.tepui.operator.plan.table.TableDeletion;
 import dev.tepui.operator.plan.table.TableHold;
 import dev.tepui.operator.plan.table.TablePlan;
@@ -198,6 +199,10 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             // A change needs the current state.
             return UpdateControl.<Table>noUpdate().rescheduleAfter(AT_ONCE);
         }
+        SinkDraining.ofOrphan(observed, effective, uid -> exists(uid, context))
+                .flatMap(applier::perform)
+                .ifPresent(reason -> LOG.warnf(
+                        "cannot update the sinks of a deleted table table=%s reason=%s", observed.tableName(), reason));
         if (applier.tryDiscard(table, plan, context.getClient())) {
             return UpdateControl.<Table>noUpdate().rescheduleAfter(WHILE_CHANGING);
         }
@@ -215,6 +220,12 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             listings.settle(table, listed.map(TableListings.Listed::at).orElseGet(clock::instant));
         }
         return UpdateControl.<Table>noUpdate().rescheduleAfter(next);
+    }
+
+    private static boolean exists(String uid, Context<Table> context) {
+        return context.getPrimaryCache()
+                .list()
+                .anyMatch(table -> uid.equals(table.getMetadata().getUid()));
     }
 
     private TablePlan.DefaultPools defaultPools(ObservedTable observed, Context<Table> context) {

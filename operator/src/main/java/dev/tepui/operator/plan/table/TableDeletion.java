@@ -127,9 +127,8 @@ public sealed interface TableDeletion {
     private static TableDeletion fromState(
             ObservedTable observed, EffectiveDefinition effective, TableState state, ObservedTableDeletion deletion) {
         ObjectNode definition = effective.definition();
-        boolean supportsUndo = observed.pool().filter(Member::supportUndo).isPresent();
         if (state.isDeleting()) {
-            return supportsUndo && !state.streamSinks().isEmpty()
+            return SinkDraining.isDraining(observed, state)
                     ? SinkDraining.of(observed, effective, state, deletion)
                     : whileDeleting(observed, definition, state);
         }
@@ -146,7 +145,7 @@ public sealed interface TableDeletion {
                             + " created first and adopts it.");
         }
         boolean keeps = state.isActive() && deletion.undoPeriod().isPositive() && isUndoable(observed.table());
-        if (keeps && !supportsUndo) {
+        if (keeps && observed.pool().filter(Member::supportUndo).isEmpty()) {
             return new Blocked(ConditionReason.UNDO_UNAVAILABLE, undoUnavailable(observed.poolNames()));
         }
         Optional<TableDeletion> obstacle = OtherRegions.obstacleToDeletion(observed, state);

@@ -231,6 +231,13 @@ public sealed interface TablePlan {
         if (!owned && observed.conflicts().owner().isPresent()) {
             return ownedByAnother(observed.conflicts().owner().get(), observed);
         }
+        if (SinkDraining.isDraining(observed, state)) {
+            return new Wait(
+                    ConditionReason.CREATING,
+                    "The table is created when the sinks of its deleted predecessor have drained. To discard their"
+                            + " changes, set spec.streamSinks to [] in the predecessor's Table, or in this one if"
+                            + " that no longer exists.");
+        }
         if (state.isDeleting()) {
             return new Wait(
                     ConditionReason.CREATING,
