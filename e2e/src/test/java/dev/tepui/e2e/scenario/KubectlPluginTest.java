@@ -248,6 +248,17 @@ class KubectlPluginTest {
 
         assertThat(copy.at("/spec/tableName").asText()).isEqualTo("copy");
         assertThat(keys("copy")).isEqualTo(before);
+        plugin.shell("""
+                kubectl get -n %1$s table.tepui.dev/copy -o yaml > copy.yaml
+                kubectl delete -f copy.yaml && kubectl apply -f copy.yaml
+                kubectl wait -f copy.yaml --for=condition=Ready --timeout=2m
+                """.formatted(namespace)).ok();
+        assertThat(kubectl("get table.tepui.dev/copy -o jsonpath={.status.tableID}"))
+                .isEqualTo(copy.at("/status/tableID").asText());
+        kubectl("delete table.tepui.dev/copy");
+        plugin.run("kept").ok().shows("copy", "KEPT UNTIL");
+        plugin.type("copy", "purge table copy").ok();
+        plugin.run("kept").ok().shows("Nothing is kept");
         plugin.run("restore orders --backup absent --to nothing").failed().shows("There is no Backup absent");
         kubectl("delete table.tepui.dev/nothing --wait=false");
     }

@@ -127,6 +127,7 @@ class RealSelfManagedPoolTest {
         } finally {
             pool.cluster().boot("a");
         }
+        // The pool shrinks although it keeps the table.
         pool.kubectl("delete table.tepui.dev/documents");
         await().atMost(Duration.ofMinutes(40))
                 .pollInterval(Duration.ofSeconds(20))

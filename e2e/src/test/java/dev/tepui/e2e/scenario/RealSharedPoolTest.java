@@ -39,7 +39,9 @@ class RealSharedPoolTest {
             "connect --read-only -- aws dynamodb scan --table-name " + TABLE,
             "top " + TABLE,
             "backup " + TABLE + " --name nightly",
-            "restore " + TABLE + " --backup nightly --to copy");
+            "restore " + TABLE + " --backup nightly --to copy",
+            "kept",
+            "purge table scratch --yes");
 
     /** Commands that use no pool. */
     private static final List<String> OTHERS = List.of("serve", "migrate", "completion");
@@ -154,6 +156,11 @@ class RealSharedPoolTest {
         kubectl patch table.tepui.dev %s --type merge -p '{"spec": {"contributorInsights": "ENABLED"}}'
         kubectl wait --for=jsonpath={.status.observedGeneration}=2 table.tepui.dev/%1$s
         """.formatted(TABLE));
+        plugin.shell(as(team) + """
+        kubectl tepui backup %1$s --name scratch
+        kubectl tepui restore %1$s --backup scratch --to scratch
+        kubectl delete table.tepui.dev/scratch
+        """.formatted(TABLE)).ok();
         String help = plugin.shell("kubectl tepui --help")
                 .text()
                 .split("Commands:")[1]

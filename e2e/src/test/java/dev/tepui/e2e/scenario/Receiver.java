@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * An HTTP stream sink that receives a table's changes as CloudEvents. It fails every tenth request, before or after it
@@ -54,6 +55,17 @@ final class Receiver implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** An item whose insertion is a valid change, with the attribute of {@link Manifests#BY_DIGIT}. */
+    static Map<String, AttributeValue> newItem(int number) {
+        return Map.of(
+                "pk",
+                AttributeValue.fromS("item-" + number),
+                "n",
+                AttributeValue.fromN("1"),
+                "digit",
+                AttributeValue.fromS("" + number % 10));
     }
 
     URI url() {

@@ -167,6 +167,40 @@ class RegionsTest {
     }
 
     @SystemTest
+    @ClusterTest
+    void shouldCatchUpWhenTheDeletionOfAReplicaIsUndone(TwoRegions regions) {
+        String name = "undone-" + System.nanoTime();
+        try (Receiver ofHere = new Receiver();
+                Receiver ofThere = new Receiver()) {
+            DeclaredTable here = new DeclaredTable(regions.pools().pool(HERE), regions.client(HERE), name, ofHere);
+            DeclaredTable there = new DeclaredTable(regions.pools().pool(THERE), regions.client(THERE), name, ofThere);
+            here.declare("{\"RegionName\": \"" + THERE + "\"}");
+            there.declare("{\"RegionName\": \"" + HERE + "\"}");
+            String hereId = here.awaitActive();
+            String thereId = there.awaitActive();
+            here.put(1);
+            there.put(2);
+            here.awaitItems(2);
+
+            here.deleteAndKeep();
+            there.put(3);
+            here.undoDeletion(hereId);
+            here.awaitItems(3);
+
+            // One commit prunes the table in both regions.
+            here.deleteAndKeep();
+            there.deleteAndKeep();
+            here.requestUndo(hereId);
+            there.undoDeletion(thereId);
+            here.awaitActive();
+            here.put(4);
+            there.put(5);
+            here.awaitItems(5);
+            there.awaitItems(5);
+        }
+    }
+
+    @SystemTest
     @Slow
     @ClusterTest
     void shouldApplyATableOfTwoRegionsByTerraform(TwoRegions regions, @TempDir Path directory) throws IOException {

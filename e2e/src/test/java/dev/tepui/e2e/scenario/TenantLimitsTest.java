@@ -5,6 +5,8 @@ import static dev.tepui.e2e.scenario.TenantNamespace.POOL_REF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.crd.kept.KeptList;
+import dev.tepui.crd.kept.PurgeRequest;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -133,7 +135,7 @@ class TenantLimitsTest {
 
     @SystemTest
     @ClusterTest
-    void shouldDeleteARetainedTableThroughTheApiAndItsBackupsWithItsNamespace(TestCluster started) {
+    void shouldDeleteARetainedTableThroughTheApiAndKeepItsBackupsAfterItsNamespace(TestCluster started) {
         join(
                 started,
                 "",
@@ -164,6 +166,29 @@ class TenantLimitsTest {
         assertThat(entry().orElseThrow().state()).isEqualTo(PoolTenantStatus.State.Active);
 
         tenant.delete();
+        await("the account stays for its kept backup")
+                .atMost(PATIENCE)
+                .until(() -> entry().orElseThrow().state() == PoolTenantStatus.State.Retired);
+
+        // The pool's owner purges it.
+        var lists = cluster.cluster()
+                .client()
+                .configMaps()
+                .inNamespace(TestCluster.NAMESPACE)
+                .withName("default-kept");
+        List<String> ids = await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(
+                        () -> KeptList.in(lists.require())
+                                .orElseThrow()
+                                .select(kept -> tenant.name.equals(kept.tenant()))
+                                .ids(),
+                        found -> found.size() == 1);
+        cluster.cluster()
+                .client()
+                .resource(new PurgeRequest(TestCluster.POOL, ids).toSecret())
+                .inNamespace(TestCluster.NAMESPACE)
+                .create();
         await("the account is removed").atMost(PATIENCE).until(() -> entry().isEmpty());
     }
 

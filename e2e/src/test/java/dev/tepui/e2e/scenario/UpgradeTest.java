@@ -43,7 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.VectorIndexUpdate;
 class UpgradeTest {
     private static final String RELEASED = "b0b7db4";
     private static final String LATEST_RELEASE = "2478ad90";
-    private static final String PREVIOUS_VERSION = "ea7215f77";
+    private static final String PREVIOUS_VERSION = "58013ff6b";
     private static final String TABLE = "ledger";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -179,6 +179,35 @@ class UpgradeTest {
             assertThat(IntStream.range(0, 3).mapToObj(pool::log)).noneMatch(log -> log.contains("damage"));
         } finally {
             clients.forEach(DynamoDbClient::close);
+            pool.close();
+        }
+    }
+
+    @Slow
+    @Test
+    void shouldKeepADeletedTableOfThePreviousVersionOnceAllMembersAreUpgraded() {
+        AtomicReference<ProjectFiles> found = new AtomicReference<>();
+        Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(PREVIOUS_VERSION)));
+        pool = StandalonePool.start(found.get(), directory, 3, found.get().fastStartOptions());
+        try (Receiver receiver = new Receiver();
+                DynamoDbClient client = DynamoDbClients.of(uri(pool.addresses().get(LEADER)))) {
+            DeclaredTable table = new DeclaredTable(pool, client, TABLE, receiver);
+            table.declare("");
+            String id = table.awaitActive();
+            table.put(1);
+
+            restart(0, present);
+            restart(LEADER, present);
+            await().atMost(PATIENCE).until(table::requestKeeping, status -> status == 409);
+            table.put(2);
+            restart(1, present);
+            table.deleteAndKeep();
+            table.undoDeletion(id);
+
+            table.put(3);
+            table.awaitItems(3);
+            ReplicaVerification.assertEqualReplicas(pool);
+        } finally {
             pool.close();
         }
     }
