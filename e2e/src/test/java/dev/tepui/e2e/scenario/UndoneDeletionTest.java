@@ -104,7 +104,8 @@ class UndoneDeletionTest {
         try (var tenant = new TenantNamespace(cluster, "team")) {
             TenantNamespace.share(
                     cluster,
-                    "{'namespace': '%s', 'allowedDestinations': ['%s']}".formatted(tenant.name, receiver.url()));
+                    "{'namespace': '%s', 'allowedDestinations': ['http://%s']}"
+                            .formatted(tenant.name, receiver.url().getAuthority()));
             poolRef = TenantNamespace.POOL_REF;
             create(cluster, tenant.name);
             client = tenant.client();
