@@ -65,8 +65,7 @@ final class ArchiveEnds {
                 .findFirst()
                 .orElse(null);
         if (table == null
-                || table.generation().isSuperseded()
-                        && !table.continuousBackups().enabled()) {
+                || table.generation().isHidden() && !table.continuousBackups().enabled()) {
             // The last backup of a deleted or replaced table is made when its archive is complete.
             return CompletableFuture.completedFuture(now.backups().values().stream()
                     .map(Backup::archive)

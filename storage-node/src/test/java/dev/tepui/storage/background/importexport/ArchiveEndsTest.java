@@ -12,6 +12,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
+import dev.tepui.storage.model.table.DeletedTables;
 import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An export starts once all the data that it needs is in the object store. */
 class ArchiveEndsTest {
@@ -76,14 +79,17 @@ class ArchiveEndsTest {
         assertThat(end(soon)).isInstanceOf(End.Reached.class);
     }
 
-    @Test
-    void shouldUseTheBackupOfAReplacedGenerationThatRemainsForItsStream() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldUseTheBackupOfADeletedOrReplacedTableThatRemainsForItsStream(boolean isDeleted) {
         long now = pool.nowMillis();
         Job job = export("running", now);
         Archive archive = ((Job.Export) job.work()).archive();
         Table table = pool.current().get("orders");
         Backup backup = Backup.ofEndedArchive(table, archive, now, null, now);
-        Table replaced = Generations.endArchive(Generations.retire(table, now), now);
+        Table replaced = isDeleted
+                ? DeletedTables.streamsOf(table, now)
+                : Generations.endArchive(Generations.retire(table, now), now);
         Catalogue catalogue = new Catalogue(
                 1,
                 new TreeMap<>(Map.of(replaced.name(), replaced)),
