@@ -38,9 +38,13 @@ public sealed interface Command
                 DeletionCommands.OfDeletion,
                 MigrationCommands.OfMigration {
 
-    /** Prepares a report about all groups of a layout for the catalogue, wrapping it if necessary. */
+    /**
+     * Prepares a report about all groups of a layout for the catalogue. Until the first split, the catalogue recognizes
+     * some reports without a wrapper; see {@code SplitTransition}.
+     */
     static CatalogueCommand ofAll(GroupLayout layout, CatalogueCommand command) {
-        return layout.splits().isEmpty() ? command : new OfAllGroups(layout.count(), command);
+        boolean isRecognized = !(command instanceof OfDeletion || command instanceof OfRestore);
+        return layout.splits().isEmpty() && isRecognized ? command : new OfAllGroups(layout.count(), command);
     }
 
     /** Adds the gate of a table's migration, if it has one, to the command that informs groups of its consumers. */

@@ -77,6 +77,20 @@ class SplitTransitionTest {
     }
 
     @Test
+    void shouldRejectTheStepOfADeletionThatHasMissedTheFirstSplit() {
+        Table table = declare("t");
+        CatalogueCommand drain = new Command.AdvanceDeletion(table.number(), Command.DeletionAction.DRAIN, 1);
+        catalogue.apply(BEGIN);
+        catalogue.apply(new Command.BeginDeleteTable("t", null));
+        CatalogueCommand early = Command.ofAll(placement().layout(), drain);
+
+        catalogue.apply(new Command.FinishSplit(DONE));
+
+        assertThat(rejection(catalogue.apply(early))).isEqualTo(Kind.RESOURCE_IN_USE);
+        assertThat(catalogue.apply(Command.ofAll(placement().layout(), drain))).isEqualTo(new Reply.Done());
+    }
+
+    @Test
     void shouldRejectReportsThatMayHaveMissedAGroup() {
         Table table = declare("t");
         CatalogueCommand remove = new Command.RemoveTable(table.number());
