@@ -162,8 +162,8 @@ spec:
                 format: "int64"
                 type: "integer"
               backupStatus:
-                description: "The state of the backup: `CREATING`, `AVAILABLE`, `DAMAGED`\
-                  \ or `DELETED`."
+                description: "The state of the backup: `CREATING`, `AVAILABLE`, `DAMAGED`,\
+                  \ `FAILED` or `DELETED`."
                 type: "string"
               backupType:
                 description: "The type of the backup, as in DynamoDB: `USER` for an\

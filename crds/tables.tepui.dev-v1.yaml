@@ -2841,9 +2841,9 @@ spec:
                   \ Absent if PITR is disabled."
                 properties:
                   earliestRestorableDateTime:
-                    description: "The earliest recovery point, in RFC 3339 format.\
-                      \ Refreshed about every five minutes. Absent while the table\
-                      \ cannot be restored."
+                    description: "The earliest recovery point after the latest gap,\
+                      \ in RFC 3339 format. Refreshed about every five minutes. Absent\
+                      \ while the table cannot be restored."
                     format: "date-time"
                     type: "string"
                   latestRestorableDateTime:

@@ -567,10 +567,10 @@ groups:
         annotations:
           summary: >-
             The PITR window of table {{ $labels.table }} in pool {{ $labels.namespace }}/{{ $labels.tepui_dev_pool }}
-            has restarted
+            has a new gap
           description: >-
-            The table can no longer be restored to an earlier point in time, because objects are missing from the object
-            store or the archive backlog grew too large. Check the object store.
+            The table cannot be restored to some points in time, because the archive backlog grew too large or
+            objects are missing. Check the object store.
           runbook_url: "docs/monitoring.md#tepuirecoveryrestarted"
       - alert: TepuiBackupHangs
         expr: |

@@ -1065,13 +1065,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: orders}
             exp_annotations:
-              summary: The PITR window of table orders in pool shop/default has restarted
-              description: The table can no longer be restored to an earlier point in time, because objects are missing from the object store or the archive backlog grew too large. Check the object store.
+              summary: The PITR window of table orders in pool shop/default has a new gap
+              description: The table cannot be restored to some points in time, because the archive backlog grew too large or objects are missing. Check the object store.
               runbook_url: docs/monitoring.md#tepuirecoveryrestarted
           - exp_labels: {severity: critical, namespace: shop, tepui_dev_pool: default, table: new}
             exp_annotations:
-              summary: The PITR window of table new in pool shop/default has restarted
-              description: The table can no longer be restored to an earlier point in time, because objects are missing from the object store or the archive backlog grew too large. Check the object store.
+              summary: The PITR window of table new in pool shop/default has a new gap
+              description: The table cannot be restored to some points in time, because the archive backlog grew too large or objects are missing. Check the object store.
               runbook_url: docs/monitoring.md#tepuirecoveryrestarted
       - eval_time: 9m
         alertname: TepuiBackupHangs

@@ -593,6 +593,10 @@ reasons:
     Backup: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     action: Delete the Backup resource.
     see: backups.md#backup-resources
+  BackupFailed:
+    Backup: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
+    action: Fix the cause in the message, create another backup, and delete this one.
+    see: backups.md#on-demand-backups
   BackupDamaged:
     Backup: Ready=False, Stalled=True, ACK.ResourceSynced=False, ACK.Terminal=True
     action: Put the objects back, or create another backup and delete this one.

@@ -6,13 +6,13 @@ package dev.tepui.admin;
  * @param id the last part of its ARN
  * @param name the backup name, which is not unique
  * @param type USER, or SYSTEM for a backup that the pool created of a deleted or lost table
- * @param status CREATING, AVAILABLE or DAMAGED
+ * @param status CREATING, AVAILABLE, DAMAGED or FAILED
  * @param tableName the source table, which may have been deleted
  * @param createdAt the time of the request, in fractional seconds since 1970
- * @param time the recovery point, in seconds since 1970; null while it is CREATING
+ * @param time the recovery point, in seconds since 1970; null until it is fixed
  * @param expiresAt the time of its automatic deletion, in seconds since 1970; null if it never expires
  * @param resource the UID of the Backup resource that requested it; null if there is none
- * @param failure the reason why it is stalled; null if no problem is known
+ * @param failure the reason why it is stalled or has failed; null if no problem is known
  */
 public record BackupState(
         String id,
@@ -33,6 +33,9 @@ public record BackupState(
     public static final String CREATING = "CREATING";
     /** The backup was complete, but objects of it are missing. */
     public static final String DAMAGED = "DAMAGED";
+    /** The state at its request cannot be produced. */
+    public static final String FAILED = "FAILED";
+
     /** Appears only in the status of a resource whose backup no longer exists in the pool. */
     public static final String DELETED = "DELETED";
 

@@ -118,9 +118,23 @@ public record TableState(
      * @param earliest the earliest recovery point, in seconds since 1970; null while there is none
      * @param latest the latest recovery point
      * @param failure the reason why no new recovery points are created; null if no problem is known
+     * @param gaps the gaps before {@code earliest}, in ascending order. Recovery points may precede them. Null if there
+     *     are none
      */
     public record ContinuousBackups(
-            boolean enabled, Integer recoveryPeriodInDays, Double earliest, Double latest, String failure) {}
+            boolean enabled,
+            Integer recoveryPeriodInDays,
+            Double earliest,
+            Double latest,
+            String failure,
+            List<RecoveryGap> gaps) {}
+
+    /**
+     * Recovery points that cannot be restored, in seconds since 1970.
+     *
+     * @param until the first recovery point after the gap
+     */
+    public record RecoveryGap(double from, double until) {}
 
     /**
      * The progress of a restore or import.

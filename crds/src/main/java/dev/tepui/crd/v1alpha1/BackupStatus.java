@@ -29,7 +29,7 @@ public final class BackupStatus {
             "The total size of the items in the backup, in bytes. Absent until the backup is available.")
     private Long backupSizeBytes;
 
-    @JsonPropertyDescription("The state of the backup: `CREATING`, `AVAILABLE`, `DAMAGED` or `DELETED`.")
+    @JsonPropertyDescription("The state of the backup: `CREATING`, `AVAILABLE`, `DAMAGED`, `FAILED` or `DELETED`.")
     private String backupStatus;
 
     @JsonPropertyDescription("The type of the backup, as in DynamoDB: `USER` for an on-demand backup. The `SYSTEM`"

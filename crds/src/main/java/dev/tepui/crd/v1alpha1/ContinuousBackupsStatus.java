@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ContinuousBackupsStatus(
-        @JsonPropertyDescription("The earliest recovery point, in RFC 3339 format. Refreshed about every five"
-                + " minutes. Absent while the table cannot be restored.")
+        @JsonPropertyDescription("The earliest recovery point after the latest gap, in RFC 3339 format. Refreshed about"
+                + " every five minutes. Absent while the table cannot be restored.")
         String earliestRestorableDateTime,
 
         @JsonPropertyDescription("The latest recovery point, in RFC 3339 format. Refreshed about every five minutes."

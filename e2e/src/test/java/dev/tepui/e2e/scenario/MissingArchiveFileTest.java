@@ -73,7 +73,7 @@ class MissingArchiveFileTest {
                             window(client, name).earliestRestorableDateTime().isAfter(damaged));
             assertThatThrownBy(() -> export(client, table, damaged))
                     .isInstanceOf(InvalidExportTimeException.class)
-                    .hasMessageContaining("Objects are missing from the object store");
+                    .hasMessageContaining("or missing objects");
 
             cluster.delete(restored);
             cluster.awaitGone(restored);

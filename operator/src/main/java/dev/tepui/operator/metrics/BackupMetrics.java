@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public final class BackupMetrics {
     /** DynamoDB's statuses, plus one for backups that the pool has not started. */
-    private static final List<String> STATUSES = List.of("CREATING", "AVAILABLE", "DAMAGED", "DELETED", "PENDING");
+    private static final List<String> STATUSES =
+            List.of("CREATING", "AVAILABLE", "DAMAGED", "FAILED", "DELETED", "PENDING");
 
     private BackupMetrics() {}
 
@@ -36,8 +37,8 @@ public final class BackupMetrics {
                             () -> backups.get()
                                     .filter(backup -> status.equals(status(backup)))
                                     .count())
-                    .description("Backup resources by backup status: CREATING, AVAILABLE, DELETED, or PENDING until"
-                            + " the pool has the backup.")
+                    .description("Backup resources by backup status: CREATING, AVAILABLE, DAMAGED, FAILED, DELETED, or"
+                            + " PENDING until the pool has the backup.")
                     .tags("status", status)
                     .register(registry);
         }

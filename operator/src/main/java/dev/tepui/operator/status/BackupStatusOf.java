@@ -121,6 +121,11 @@ public final class BackupStatusOf {
                     "Objects of the backup are missing from the object store, so a restore would fail. Put them back,"
                             + " or create another backup and delete this one.");
         }
+        if (BackupState.FAILED.equals(state.status())) {
+            return stalled(
+                    ConditionReason.BACKUP_FAILED,
+                    "The backup has failed. " + state.failure() + " Create another backup, and delete this one.");
+        }
         return state.failure() == null
                 ? reconciling(Fact.Truth.FALSE, ConditionReason.CREATING, "The items of the table are being copied.")
                 : failing(state.failure());

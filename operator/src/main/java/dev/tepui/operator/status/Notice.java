@@ -101,6 +101,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.BACKUP_FAILING,
                     ConditionReason.BACKUP_DELETED,
                     ConditionReason.BACKUP_DAMAGED,
+                    ConditionReason.BACKUP_FAILED,
                     ConditionReason.INVALID_SCHEDULE,
                     ConditionReason.VERIFICATION_FAILED,
                     ConditionReason.RECONCILE_ERROR)

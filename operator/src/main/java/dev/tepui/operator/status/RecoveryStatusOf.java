@@ -13,8 +13,10 @@ import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.observe.RestoreOrigin;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Computes a Table's point-in-time recovery (PITR) status, and the source that the table was restored from. */
 final class RecoveryStatusOf {
@@ -23,6 +25,9 @@ final class RecoveryStatusOf {
 
     /** A table whose latest recovery point is older than this is behind, even if the pool reports no failure. */
     private static final Duration BEHIND = Duration.ofMinutes(15);
+
+    /** The number of gaps that a condition lists. */
+    private static final int GAPS_MAX = 5;
 
     private RecoveryStatusOf() {}
 
@@ -97,7 +102,19 @@ final class RecoveryStatusOf {
                         : Fact.isTrue(
                                 ConditionType.RECOVERY_AVAILABLE,
                                 ConditionReason.RECOVERABLE,
-                                "The table can be restored to any second of its recovery period."));
+                                "The table can be restored to any second of its recovery period"
+                                        + exceptions(known.gaps()) + "."));
+    }
+
+    private static String exceptions(List<TableState.RecoveryGap> gapsOrNull) {
+        if (gapsOrNull == null || gapsOrNull.isEmpty()) {
+            return "";
+        }
+        int earlier = Math.max(0, gapsOrNull.size() - GAPS_MAX);
+        return gapsOrNull.stream()
+                .skip(earlier)
+                .map(gap -> "from " + StatusTimes.text(gap.from()) + " until " + StatusTimes.text(gap.until()))
+                .collect(Collectors.joining(", ", ", except ", earlier == 0 ? "" : ", and in earlier gaps"));
     }
 
     /** The source of the restore. The pool reports it during the restore; afterwards the last known value is kept. */

@@ -334,6 +334,8 @@ public enum ConditionReason {
     BACKUP_DELETED("BackupDeleted"),
     /** Objects of the backup are missing from the object store. */
     BACKUP_DAMAGED("BackupDamaged"),
+    /** The pool cannot produce the table's state at the time of the request. */
+    BACKUP_FAILED("BackupFailed"),
     /** Backups are created on schedule. */
     SCHEDULED("Scheduled"),
     /** The schedule or its time zone is invalid, or the schedule matches no date. */

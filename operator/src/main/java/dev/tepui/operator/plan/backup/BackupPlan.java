@@ -15,7 +15,7 @@ import dev.tepui.operator.plan.table.TenantAdmission;
 import java.util.Optional;
 
 /**
- * The plan for a Backup resource. A backup is created only once: a completed backup that disappears is never recreated,
+ * The plan for a Backup resource. A backup is created only once: a backup that fails or disappears is never recreated,
  * because it would hold a different recovery point under the same name.
  */
 public sealed interface BackupPlan {
@@ -72,7 +72,7 @@ public sealed interface BackupPlan {
                         TablePlan.unreachable(observed.poolNames()).message());
     }
 
-    /** While the object store is unavailable, pools abort backups in progress to keep their disks free. */
+    /** A total loss removes the backups in progress, and so does an abort before pool version 16. */
     private static boolean isAborted(Backup backup) {
         return Annotations.backupArn(backup) == null
                 && backup.getStatus() != null
@@ -80,12 +80,17 @@ public sealed interface BackupPlan {
     }
 
     private static BackupPlan missing(ObservedBackup observed) {
-        if (observed.arn().isEmpty() || isAborted(observed.backup())) {
+        if (observed.arn().isEmpty()) {
             return new Begin(
                     observed.access().orElseThrow(),
                     observed.backup().getSpec().getTableName(),
                     observed.backup().getSpec().getBackupName(),
                     observed.uid());
+        }
+        if (isAborted(observed.backup())) {
+            return new Lost(
+                    "The backup was aborted or lost before it was complete, and the table's state at its request can no"
+                            + " longer be produced. Create another Backup, and delete this resource.");
         }
         return Labels.isManagedByOperator(observed.backup())
                 ? new Dismiss()

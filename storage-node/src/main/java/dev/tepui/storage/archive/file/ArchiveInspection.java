@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the object store holds of one group's items, judged by listings and by the manifests of full copies. It follows
@@ -25,7 +27,7 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles, 
     private static final long SECOND_MILLIS = 1_000;
 
     /** Bounds the group's state. The oldest gaps are merged, together with the recovery points between them. */
-    private static final int GAPS_MAX = 16;
+    private static final int GAPS_MAX = 256;
 
     /**
      * Inspects a group's part; blocks.
@@ -34,7 +36,37 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles, 
      * @param firstMillis the first recovery point of interest, a whole second
      */
     public static ArchiveInspection of(ObjectStore store, Archive archive, int group, long firstMillis) {
+        return of(new GroupLineage(store, archive), archive, group, firstMillis);
+    }
+
+    /**
+     * Like {@link #of}, but the gaps include those that this group's files cause in the groups that were split from it.
+     * Such a group depends on them until its first full copy, and does not notice when this group skips its backlog.
+     */
+    public static ArchiveInspection withDescendants(ObjectStore store, Archive archive, int group, long firstMillis) {
         GroupLineage lineage = new GroupLineage(store, archive);
+        ArchiveInspection own = of(lineage, archive, group, firstMillis);
+        Stream<ArchiveGap> inherited = IntStream.range(group + 1, archive.groups())
+                .filter(other -> archive.layout().ancestry(other).contains(group))
+                .boxed()
+                .flatMap(other -> of(lineage, archive, other, firstMillis).gaps().stream());
+        return new ArchiveInspection(
+                bounded(Stream.concat(own.gaps.stream(), inherited).toList()), own.changeFiles, own.newestCopyMillis);
+    }
+
+    /** Returns whether the store lacks an object that a group's part of a backup needs; blocks. */
+    public static boolean isDamaged(ObjectStore store, Archive archive, int group, long atMillis) {
+        if (!archive.hasUndoLog()) {
+            return of(store, archive, group, atMillis).gaps.stream().anyMatch(gap -> gap.overlaps(atMillis, atMillis));
+        }
+        GroupLineage lineage = new GroupLineage(store, archive);
+        List<GroupLineage.Stage> stages = lineage.of(group, atMillis);
+        return stages.isEmpty()
+                || !hasAllItems(lineage, stages.getFirst())
+                || ChangeChain.of(stages, archive.ends(), ChangeChain.ALL).missing() != null;
+    }
+
+    private static ArchiveInspection of(GroupLineage lineage, Archive archive, int group, long firstMillis) {
         NavigableSet<Long> starts = starts(lineage, archive.layout().ancestry(group), firstMillis);
         List<ArchiveGap> gaps = new ArrayList<>();
         OptionalInt changeFiles = OptionalInt.empty();
@@ -43,16 +75,16 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles, 
             List<GroupLineage.Stage> stages = lineage.of(group, start);
             ChangeChain chain = ChangeChain.of(stages, archive.ends(), until - SECOND_MILLIS);
             if (stages.isEmpty() || !hasAllItems(lineage, stages.getFirst())) {
-                add(gaps, new ArchiveGap(start, until));
+                gaps.add(new ArchiveGap(start, until));
             } else if (chain.missing() != null) {
-                add(gaps, new ArchiveGap(Math.max(start, chain.completeMillis() + SECOND_MILLIS), until));
+                gaps.add(new ArchiveGap(Math.max(start, chain.completeMillis() + SECOND_MILLIS), until));
             } else if (until == ArchiveGap.OPEN && stages.size() == 1) {
                 changeFiles = OptionalInt.of(chain.links().size());
             }
         }
         List<ArchiveFile.Copy> copies = lineage.files(group).copies();
         return new ArchiveInspection(
-                List.copyOf(gaps),
+                bounded(gaps),
                 changeFiles,
                 copies.isEmpty() ? 0 : copies.getLast().firstMillis());
     }
@@ -74,12 +106,12 @@ public record ArchiveInspection(List<ArchiveGap> gaps, OptionalInt changeFiles, 
                 false);
     }
 
-    private static void add(List<ArchiveGap> gaps, ArchiveGap gap) {
-        boolean adjoins = !gaps.isEmpty() && gaps.getLast().untilMillis() == gap.fromMillis();
-        gaps.add(adjoins ? new ArchiveGap(gaps.removeLast().fromMillis(), gap.untilMillis()) : gap);
-        if (gaps.size() > GAPS_MAX) {
+    private static List<ArchiveGap> bounded(List<ArchiveGap> found) {
+        List<ArchiveGap> gaps = new ArrayList<>(ArchiveGap.merged(found));
+        while (gaps.size() > GAPS_MAX) {
             gaps.addFirst(new ArchiveGap(
                     gaps.removeFirst().fromMillis(), gaps.removeFirst().untilMillis()));
         }
+        return List.copyOf(gaps);
     }
 }

@@ -56,7 +56,7 @@ public final class ArchiveWriter {
                 .filter(change -> change.cause() != Change.Cause.BACKFILL)
                 .toList();
         BinaryWriter out = new BinaryWriter(1 << 16);
-        out.putList(written, change -> ChangeCodec.put(out, withoutOldItem(change)));
+        out.putList(written, change -> ChangeCodec.put(out, archived(change)));
         directory.write(new ArchiveFile.Changes(after, upTo, lastMillis), out);
     }
 
@@ -84,7 +84,10 @@ public final class ArchiveWriter {
         files.forEach(directory::delete);
     }
 
-    private static Change withoutOldItem(Change change) {
+    private Change archived(Change change) {
+        if (archive.hasUndoLog() && change.oldItem() == null && change.kind() != Change.Kind.INSERT) {
+            throw new IllegalArgumentException("no old item in the change at " + change.position());
+        }
         if (change.newItem() == null && change.kind() != Change.Kind.REMOVE) {
             throw new IllegalArgumentException("no item in the change at " + change.position());
         }
@@ -95,7 +98,7 @@ public final class ArchiveWriter {
                 change.cause(),
                 change.hash(),
                 change.key(),
-                null,
+                archive.hasUndoLog() ? change.oldItem() : null,
                 change.newItem(),
                 change.afterMillis());
     }

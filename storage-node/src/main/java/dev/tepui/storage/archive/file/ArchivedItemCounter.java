@@ -44,30 +44,36 @@ public record ArchivedItemCounter(ObjectStore store, ScratchSpace.Factory scratc
         return items;
     }
 
+    /** The changes before the copy count too, because an undo log can roll them back. */
     private static long difference(GroupDirectory directory, GroupFiles files, long atMillis) {
         long items = 0;
-        Position done = files.copies().getFirst().from();
+        Position counted = files.copies().getFirst().from();
+        Position done = Position.START;
         for (ArchiveFile.Changes some : files.changes()) {
             if (some.upTo().isAfter(done)) {
-                items += difference(directory, some, done, atMillis);
+                items += difference(directory, some, done, counted, atMillis);
                 done = some.upTo();
             }
         }
         return items;
     }
 
-    private static long difference(GroupDirectory directory, ArchiveFile.Changes file, Position done, long atMillis) {
+    private static long difference(
+            GroupDirectory directory, ArchiveFile.Changes file, Position done, Position counted, long atMillis) {
         BinaryReader content = directory.read(file);
         long difference = 0;
         try {
             for (long left = content.getVarint(); left > 0; left--) {
                 Change change = ChangeCodec.get(content);
-                if (change.position().isAfter(done) && change.afterMillis() < atMillis) {
-                    difference += switch (change.kind()) {
-                        case INSERT -> 1;
-                        case MODIFY -> 0;
-                        case REMOVE -> -1;
-                    };
+                boolean isCounted = !change.position().isAfter(counted);
+                boolean belongs = change.afterMillis() < atMillis;
+                if (change.position().isAfter(done) && isCounted != belongs) {
+                    difference += (belongs ? 1 : -1)
+                            * switch (change.kind()) {
+                                case INSERT -> 1;
+                                case MODIFY -> 0;
+                                case REMOVE -> -1;
+                            };
                 }
             }
             return difference;

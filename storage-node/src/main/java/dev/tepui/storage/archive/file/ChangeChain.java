@@ -20,6 +20,9 @@ record ChangeChain(List<Link> links, long completeMillis, Missing missing) {
     /** A missing range of a group's changes, from {@code after} (exclusive) to {@code upTo} (inclusive). */
     record Missing(int group, Position after, Position upTo) {}
 
+    /** The recovery point that needs all of a group's changes, as a rollback with an undo log does. */
+    static final long ALL = Long.MAX_VALUE;
+
     /**
      * Follows the files until one of them covers the recovery point, or until every group has reached its end.
      *

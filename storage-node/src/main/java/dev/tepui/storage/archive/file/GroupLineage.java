@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,16 @@ final class GroupLineage {
      * usable.
      */
     List<Stage> of(int group, long atMillis) {
+        if (archive.hasUndoLog()) {
+            // No group splits during a backup. The changes are certain to be complete only for the copy that ended
+            // first.
+            GroupFiles own = files(group);
+            return own.copies().stream()
+                    .min(Comparator.comparingLong(ArchiveFile.Copy::firstMillis))
+                    .map(copy -> new Stage(group, own, copy, Position.START, END))
+                    .stream()
+                    .toList();
+        }
         Deque<Stage> stages = new ArrayDeque<>();
         Position upTo = END;
         int at = group;

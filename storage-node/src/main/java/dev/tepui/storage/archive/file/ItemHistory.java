@@ -25,6 +25,9 @@ import java.util.List;
  * <p>A full copy is read while clients write, so it contains some of the changes after its start position and lacks
  * others. All of these changes are replayed in position order, and the last one of each item wins. Changes up to the
  * first point in time are sorted separately from later ones.
+ *
+ * <p>With an undo log, the point in time may precede the full copy. The later changes are then undone in reverse order,
+ * so that each item ends up as it was before its first such change.
  */
 final class ItemHistory implements AutoCloseable {
     static final KeyCodec.Range ALL = KeyCodec.hashes(0, 0xFFFF);
@@ -32,15 +35,19 @@ final class ItemHistory implements AutoCloseable {
 
     private final GroupLineage lineage;
     private final List<Position> ends;
+    private final boolean hasUndoLog;
     private final int group;
     private final KeyCodec.Range range;
     private final ScratchSpace scratch;
     private CopiedItems copied;
+    private WriteBatch batch = new WriteBatch();
+    private int batchBytes;
 
     ItemHistory(ObjectStore store, Archive archive, int group, KeyCodec.Range wanted, ScratchSpace.Factory scratch) {
         this.lineage = new GroupLineage(store, archive);
         GroupLayout layout = archive.layout();
         this.ends = archive.ends();
+        this.hasUndoLog = archive.hasUndoLog();
         this.group = group;
         this.range = wanted.intersection(KeyCodec.hashes(layout.firstHash(group), layout.lastHash(group)));
         this.scratch = scratch.open();
@@ -53,7 +60,7 @@ final class ItemHistory implements AutoCloseable {
             throw lineage.directory(group)
                     .damaged("no full copy is usable for the recovery point " + Instant.ofEpochMilli(fromMillis));
         }
-        ChangeChain chain = ChangeChain.of(stages, ends, toMillis);
+        ChangeChain chain = ChangeChain.of(stages, ends, hasUndoLog ? ChangeChain.ALL : toMillis);
         ChangeChain.Missing missing = chain.missing();
         if (missing != null) {
             throw lineage.directory(missing.group())
@@ -63,43 +70,68 @@ final class ItemHistory implements AutoCloseable {
         }
         GroupLineage.Stage first = stages.getFirst();
         copied = new CopiedItems(lineage.directory(first.group()), first.copy(), range);
-        chain.links().forEach(link -> sort(link.stage(), link.file(), link.after(), fromMillis, toMillis));
-    }
-
-    private void sort(
-            GroupLineage.Stage stage, ArchiveFile.Changes file, Position done, long fromMillis, long toMillis) {
-        GroupDirectory directory = lineage.directory(stage.group());
-        BinaryReader content = directory.read(file);
-        WriteBatch batch = new WriteBatch();
-        int bytes = 0;
-        try {
-            for (long left = content.getVarint(); left > 0; left--) {
-                Change change = ChangeCodec.get(content);
-                Bytes position = new KeyCodec.Key(change.hash(), change.key()).position();
-                boolean counts = change.position().isAfter(done)
-                        && !change.position().isAfter(stage.upTo())
-                        && position.compareTo(range.from()) >= 0
-                        && position.compareTo(range.to()) < 0;
-                if (counts && change.afterMillis() < toMillis) {
-                    batch.put(
-                            change.afterMillis() < fromMillis ? Family.ITEMS : Family.CHANGES,
-                            position.array(),
-                            new BinaryWriter(16 + change.imageBytes())
-                                    .putLong(change.atMillis())
-                                    .putOptional(change.newItem())
-                                    .toByteArray());
-                    bytes += change.imageBytes();
-                }
-                if (bytes >= BATCH_BYTES || left == 1) {
-                    scratch.store().write(batch);
-                    batch = new WriteBatch();
-                    bytes = 0;
+        for (ChangeChain.Link link : ChangeChain.of(stages, ends, toMillis).links()) {
+            for (Change change : read(link)) {
+                if (change.afterMillis() < toMillis) {
+                    put(change.afterMillis() < fromMillis ? Family.ITEMS : Family.CHANGES, change, change.newItem());
                 }
             }
-            content.expectEnd();
-        } catch (EncodingException e) {
-            throw directory.damaged(file, e.getMessage());
         }
+        if (hasUndoLog) {
+            for (ChangeChain.Link link : chain.links().reversed()) {
+                for (Change change : read(link).reversed()) {
+                    if (change.afterMillis() >= fromMillis) {
+                        put(Family.ITEMS, change, change.oldItem());
+                    }
+                }
+            }
+        }
+        flush();
+    }
+
+    /** Returns the changes of a link that concern the range, in order. A file holds a few MiB. */
+    private List<Change> read(ChangeChain.Link link) {
+        GroupDirectory directory = lineage.directory(link.stage().group());
+        BinaryReader content = directory.read(link.file());
+        try {
+            List<Change> changes = content.getList(ChangeCodec::get);
+            content.expectEnd();
+            return changes.stream()
+                    .filter(change -> change.position().isAfter(link.after())
+                            && !change.position().isAfter(link.stage().upTo()))
+                    .filter(change -> isInRange(positionOf(change)))
+                    .toList();
+        } catch (EncodingException e) {
+            throw directory.damaged(link.file(), e.getMessage());
+        }
+    }
+
+    private boolean isInRange(Bytes position) {
+        return position.compareTo(range.from()) >= 0 && position.compareTo(range.to()) < 0;
+    }
+
+    private static Bytes positionOf(Change change) {
+        return new KeyCodec.Key(change.hash(), change.key()).position();
+    }
+
+    private void put(Family family, Change change, Bytes itemOrNull) {
+        byte[] value = new BinaryWriter(16 + change.imageBytes())
+                .putLong(change.atMillis())
+                .putOptional(itemOrNull)
+                .toByteArray();
+        batch.put(family, positionOf(change).array(), value);
+        batchBytes += change.key().array().length + value.length;
+        if (batchBytes >= BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (batchBytes > 0) {
+            scratch.store().write(batch);
+        }
+        batch = new WriteBatch();
+        batchBytes = 0;
     }
 
     /** Returns the items at the first point in time. */

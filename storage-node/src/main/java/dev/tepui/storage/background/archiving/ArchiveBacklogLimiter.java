@@ -3,7 +3,6 @@ package dev.tepui.storage.background.archiving;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
@@ -12,16 +11,20 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.StoreLayout;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.pool.catalogue.Backups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Aborts the archive with the largest backlog when unarchived changes use too much of this node's disk, so that tables
- * stay writable during an object store outage. The table's recovery window then restarts.
+ * Discards the largest backlog when unarchived changes use too much of this node's disk, so that tables stay writable
+ * during an object store outage. That leaves a gap in a recovery window, or fails a backup.
  *
  * <p>Every node checks its own disk. If several nodes select the same archive, the leader of the group with its largest
  * backlog acts.
@@ -29,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class ArchiveBacklogLimiter implements ArchiveTask {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveBacklogLimiter.class);
     private static final long PERIOD_MILLIS = 5_000;
+
+    private static final String BACKUP_FAILURE = "The changes since its request exceeded the disk space for unarchived"
+            + " changes before the object store had received them. Check the object store.";
 
     /** Sorts after the keys of all groups. */
     private static final byte[] END = {-1};
@@ -97,9 +103,13 @@ final class ArchiveBacklogLimiter implements ArchiveTask {
         for (ArchivedTable one : archived) {
             waiting.add(backlog(one));
         }
-        // Changes needed by two archives of a table count twice, so these archives are aborted twice as early. This is
-        // rare.
-        long bytes = waiting.stream().mapToLong(Backlog::bytes).sum();
+        // The archives of a table share its change log.
+        long bytes = waiting.stream()
+                .collect(Collectors.toMap(one -> one.archived().table().number(), Backlog::bytes, Math::max))
+                .values()
+                .stream()
+                .mapToLong(Long::longValue)
+                .sum();
         Backlog most =
                 waiting.stream().max(Comparator.comparingLong(Backlog::bytes)).orElseThrow();
         boolean isLasting = trackSustainedExcess(bytes > limit);
@@ -149,22 +159,46 @@ final class ArchiveBacklogLimiter implements ArchiveTask {
         ArchivedTable archived = most.archived();
         String table = archived.table().name();
         LOG.warn(
-                "discarding an archive because its backlog exceeds the limit; check the object store"
+                "discarding the backlog of an archive because it exceeds the limit; check the object store"
                         + " table={} archive={} bytes={}",
                 table,
                 archived.archive(),
                 most.bytes());
-        if (archived.isContinuous()) {
+        // Counted first, because a group may fail after others have skipped their changes.
+        parts.observer().restarted(table);
+        if (archived.isContinuous() && catalogue.supports(PoolFeature.SKIPPED_BACKLOGS)) {
+            skipAll(archived, most.group());
+        } else if (archived.isContinuous()) {
             long now = parts.catalogue().poolTime().millis().orElse(0);
             write(new Command.RestartBackups(archived.table().number(), now));
         } else {
             catalogue.backups().values().stream()
                     .filter(backup -> backup.archive().name().equals(archived.archive())
                             && backup.table().id().equals(archived.table().id()))
-                    .map(Backup::id)
-                    .forEach(backup -> write(new Command.RemoveBackup(backup)));
+                    .forEach(backup -> write(Backups.abortion(backup, BACKUP_FAILURE, catalogue)));
         }
-        parts.observer().restarted(table);
+    }
+
+    /** A gap affects the whole table, so all its groups on this node are freed. The largest backlog goes first. */
+    private void skipAll(ArchivedTable archived, int largest) {
+        IntStream.concat(
+                        IntStream.of(largest), IntStream.range(0, parts.groups().count()))
+                .distinct()
+                .filter(group -> bytes(group, archived.table().number(), Position.START) > 0)
+                .forEach(group -> skip(archived, new GroupReader(parts.groups(), parts.threads(), group)));
+    }
+
+    private static void skip(ArchivedTable archived, GroupReader group) {
+        int table = archived.table().number();
+        Capture capture = group.capture(table, archived.archive());
+        ReadReply.ChangesAre page =
+                capture == null ? null : group.changes(table, capture.progress().passed());
+        if (page != null && !page.changes().isEmpty()) {
+            Position idleUpTo =
+                    Position.endOf(page.changes().getFirst().position().index() - 1);
+            group.write(new Command.SkipBacklog(
+                    table, archived.archive(), capture.progress().passed(), idleUpTo));
+        }
     }
 
     private void write(Command command) {

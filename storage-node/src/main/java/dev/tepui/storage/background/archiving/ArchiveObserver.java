@@ -10,6 +10,6 @@ public interface ArchiveObserver {
     /** Reports a failed copy, which will be retried. The reason is null if the object store is not the cause. */
     void failed(String table, ObjectStoreException.Kind reason);
 
-    /** Reports that a table has lost earlier recovery points: its archive was restarted or has a new gap. */
+    /** Reports that a table has a new gap in its recovery window, or that a backup of it was aborted. */
     void restarted(String table);
 }

@@ -27,7 +27,10 @@ final class ArchiveReferences {
     static Set<String> of(Catalogue catalogue, String pool, GroupLayout layout) {
         Stream<Archive> tables = catalogue.allTables().stream()
                 .flatMap(table -> names(table).map(name -> new Archive(pool, table.id(), name, layout)));
-        Stream<Archive> backups = catalogue.allBackups().map(Backup::archive);
+        Stream<Archive> backups = catalogue
+                .allBackups()
+                .filter(backup -> backup.status() != Backup.Status.FAILED)
+                .map(Backup::archive);
         Stream<Archive> jobs = catalogue.jobs().values().stream()
                 .filter(job -> job.status() == Job.Status.RUNNING)
                 .map(job -> archive(job.work()))

@@ -39,7 +39,8 @@ public final class ArchiveWork implements Worker {
         archiving = new Archiver(parts, urgency);
         states = new PoolStateWriter(parts, urgency);
         // Runs even without an object store, because changes retained for archives must not fill the disk.
-        diskTasks = new ArchiveMaintenance(parts, List.of(new ArchiveBacklogLimiter(parts, disk)));
+        diskTasks = new ArchiveMaintenance(
+                parts, List.of(new ArchiveBacklogLimiter(parts, disk), new BackupStarter(parts)));
         storeTasks = ArchiveMaintenance.ofStore(parts, disk.scratch(), states);
         poolCheck = new PeriodicTask("archive-pool-check", RETRY_MILLIS, parts.scheduler(), this::verifyPoolIfDue)
                 .withDelay(() -> isPoolVerified ? RETRY_MILLIS : POLL_MILLIS)

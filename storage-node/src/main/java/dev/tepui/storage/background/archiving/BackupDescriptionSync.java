@@ -69,8 +69,9 @@ final class BackupDescriptionSync implements ArchiveTask {
             parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.RemoveBackup(backup.id())));
         }
         for (Backup backup : catalogue.allBackups().toList()) {
-            boolean known = described.remove(backup.id());
-            if (!known && backup.status() != Backup.Status.CREATING && !over.contains(backup)) {
+            // A backup can fail after its description has been written.
+            boolean known = backup.status() != Backup.Status.FAILED && described.remove(backup.id());
+            if (!known && backup.isCompleted() && !over.contains(backup)) {
                 files.put(backup.marked(false));
             }
         }

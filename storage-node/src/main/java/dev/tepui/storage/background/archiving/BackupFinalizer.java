@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes on-demand backups. A backup's recovery point is the earliest point in time that every group's part of the
- * archive covers. The backup is complete when every part holds all changes before that point.
+ * Completes on-demand backups. A backup is complete when every group's part of the archive has a full copy, and all
+ * changes up to the end of that copy and up to the recovery point. Without an undo log, the recovery point is the end
+ * of the last copy.
  */
 final class BackupFinalizer implements ArchiveTask {
     private static final Logger LOG = LoggerFactory.getLogger(BackupFinalizer.class);
@@ -53,7 +54,7 @@ final class BackupFinalizer implements ArchiveTask {
         RuntimeException first = null;
         for (Backup backup : parts.catalogue().current().get().backups().values()) {
             try {
-                if (backup.status() == Backup.Status.CREATING) {
+                if (backup.status() == Backup.Status.CREATING && !backup.awaitsTime()) {
                     finishIfComplete(backup);
                 }
             } catch (RuntimeException failure) {
@@ -69,7 +70,7 @@ final class BackupFinalizer implements ArchiveTask {
     private void finishIfComplete(Backup backup) {
         GroupLayout layout = parts.groups().layout();
         List<ArchiveProgress> groups = progress(backup, layout.count());
-        Command.FinishBackup finish = finishCommand(backup.id(), groups);
+        Command.FinishBackup finish = finishCommand(backup.id(), backup.atMillis(), groups);
         if (finish != null) {
             int poolVersion = parts.catalogue().current().get().poolVersion();
             List<Position> ends = PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? finish.ends() : List.of();
@@ -103,16 +104,23 @@ final class BackupFinalizer implements ArchiveTask {
         return all;
     }
 
-    /** Returns the command that completes the backup, given the groups' progress; null if it is not complete yet. */
-    static Command.FinishBackup finishCommand(String id, List<ArchiveProgress> groupsOrNull) {
+    /**
+     * Returns the command that completes the backup, given the groups' progress; null if it is not complete yet.
+     *
+     * @param atMillis the recovery point of a backup with an undo log; otherwise 0
+     */
+    static Command.FinishBackup finishCommand(String id, long atMillis, List<ArchiveProgress> groupsOrNull) {
         if (groupsOrNull == null || groupsOrNull.stream().anyMatch(group -> group.firstMillis() == 0)) {
             return null;
         }
-        long moment = groupsOrNull.stream()
-                .mapToLong(ArchiveProgress::firstMillis)
-                .max()
-                .orElseThrow();
-        boolean complete = groupsOrNull.stream().allMatch(group -> group.lastMillis() >= moment);
+        long moment = atMillis > 0
+                ? atMillis
+                : groupsOrNull.stream()
+                        .mapToLong(ArchiveProgress::firstMillis)
+                        .max()
+                        .orElseThrow();
+        boolean complete =
+                groupsOrNull.stream().allMatch(group -> group.lastMillis() >= Math.max(moment, group.firstMillis()));
         return complete
                 ? new Command.FinishBackup(
                         id,
@@ -129,7 +137,9 @@ final class BackupFinalizer implements ArchiveTask {
                 .files()
                 .put(backup.available(finish.atMillis(), finish.items(), finish.bytes(), finish.ends()));
         Command ofAll = Command.ofAll(layout, finish);
-        if (parts.threads().await(parts.groups().write(Replica.CATALOGUE, ofAll)) instanceof Reply.BackupIs) {
+        if (parts.threads().await(parts.groups().write(Replica.CATALOGUE, ofAll))
+                        instanceof Reply.BackupIs(var finished)
+                && finished.isCompleted()) {
             LOG.info("backup complete table={} backup={}", backup.table().name(), backup.id());
         }
     }

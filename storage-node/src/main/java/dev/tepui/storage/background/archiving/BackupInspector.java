@@ -53,7 +53,7 @@ final class BackupInspector implements ArchiveTask {
             return;
         }
         List<Backup> completed = catalogue.backups().reversed().values().stream()
-                .filter(backup -> backup.status() != Backup.Status.CREATING)
+                .filter(Backup::isCompleted)
                 .toList();
         if (completed.isEmpty()) {
             return;
@@ -68,10 +68,10 @@ final class BackupInspector implements ArchiveTask {
     }
 
     private void inspect(Backup backup) {
-        long at = backup.atMillis();
+
         boolean isDamaged = IntStream.range(0, backup.archive().layout().count())
-                .mapToObj(group -> ArchiveInspection.of(parts.location().store(), backup.archive(), group, at))
-                .anyMatch(found -> found.gaps().stream().anyMatch(gap -> gap.overlaps(at, at)));
+                .anyMatch(group -> ArchiveInspection.isDamaged(
+                        parts.location().store(), backup.archive(), group, backup.atMillis()));
         if (isDamaged == (backup.status() == Backup.Status.DAMAGED)) {
             return;
         }

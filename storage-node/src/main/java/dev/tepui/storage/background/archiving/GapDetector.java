@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * so that every member excludes them from the recovery window.
  *
  * <p>A check runs when this member becomes the leader, which includes the restart that follows a move to another store;
- * when a job has found the archive damaged; and daily. Each check replaces the previous result, so a gap disappears
- * when an administrator puts the missing objects back.
+ * when a job has found the archive damaged; after a backlog has been skipped; and daily. Each check replaces the
+ * previous result, so a gap disappears when an administrator puts the missing objects back.
  */
 final class GapDetector {
     private static final Logger LOG = LoggerFactory.getLogger(GapDetector.class);
@@ -35,6 +35,8 @@ final class GapDetector {
     private final GroupReader group;
 
     private long lastFailedJobMillis;
+    private ArchiveProgress.Skip lastSkip = ArchiveProgress.Skip.NONE;
+    private long retryMillis;
     private volatile long dueMillis;
 
     GapDetector(ArchiveContext parts, GroupReader group) {
@@ -43,14 +45,20 @@ final class GapDetector {
     }
 
     /** Returns true once for each check that is due. Called by one archiving round at a time. */
-    boolean tryBegin(ArchivedTable archived) {
+    boolean tryBegin(ArchivedTable archived, ArchiveProgress progress) {
         long now = parts.scheduler().nowMillis();
-        if (now < dueMillis && archived.failedJobMillis() <= lastFailedJobMillis) {
+        // A check that began before the gap opened may have postponed the next one.
+        boolean isDue = now >= dueMillis || progress.hasOpenGap() && now >= retryMillis;
+        if (!isDue
+                && archived.failedJobMillis() <= lastFailedJobMillis
+                && progress.skipped().equals(lastSkip)) {
             return false;
         }
+        lastSkip = progress.skipped();
+        retryMillis = now + RETRY_MILLIS;
         lastFailedJobMillis = archived.failedJobMillis();
         // A check that succeeds postpones the next one further.
-        dueMillis = now + RETRY_MILLIS;
+        dueMillis = retryMillis;
         return true;
     }
 
@@ -65,14 +73,21 @@ final class GapDetector {
         GroupLayout layout = parts.groups().layout();
         ArchiveProgress own = group.progress(table.number(), archived.archive());
         OptionalLong now = parts.catalogue().poolTime().millis();
-        if (own == null || own.firstMillis() == 0 || now.isEmpty()) {
+        if (own == null || own.firstMillis() == 0 || own.isInterrupted() || now.isEmpty()) {
             return null;
         }
         long firstMillis = Math.max(own.firstMillis(), table.continuousBackups().oldestRecoveryPoint(now.getAsLong()));
         Archive archive = parts.archive(table, archived.archive(), layout).endingAt(ends(archived, layout));
-        ArchiveInspection found = ArchiveInspection.of(parts.location().store(), archive, group.group(), firstMillis);
+        boolean hasSkipped = !own.skipped().equals(ArchiveProgress.Skip.NONE);
+        ArchiveInspection found = hasSkipped
+                ? ArchiveInspection.withDescendants(parts.location().store(), archive, group.group(), firstMillis)
+                : ArchiveInspection.of(parts.location().store(), archive, group.group(), firstMillis);
+        if (!layout.equals(parts.groups().layout())) {
+            // The check has missed a new group, and is retried.
+            return null;
+        }
         if (!found.gaps().equals(own.gaps())) {
-            record(archived, own.gaps(), found.gaps());
+            record(archived, own.gaps(), found.gaps(), hasSkipped ? own.copied() : Position.START);
         }
         boolean isOpen = found.gaps().stream().anyMatch(ArchiveGap::isOpen);
         dueMillis = parts.scheduler().nowMillis()
@@ -93,10 +108,10 @@ final class GapDetector {
         return ends;
     }
 
-    private void record(ArchivedTable archived, List<ArchiveGap> known, List<ArchiveGap> found) {
+    private void record(ArchivedTable archived, List<ArchiveGap> known, List<ArchiveGap> found, Position inspected) {
         Table table = archived.table();
         for (ArchiveGap gap : found) {
-            if (known.stream().noneMatch(old -> old.overlaps(gap.fromMillis(), gap.fromMillis()))) {
+            if (known.stream().noneMatch(old -> old.overlaps(gap.fromMillis(), gap.untilMillis() - 1))) {
                 LOG.warn(
                         "objects of an archive are missing; the recovery window excludes the affected recovery"
                                 + " points table={} archive={} group={} from={} until={}",
@@ -109,7 +124,7 @@ final class GapDetector {
             }
         }
         if (parts.catalogue().current().get().supports(PoolFeature.ARCHIVE_BOUNDS)) {
-            group.write(new Command.NoteGaps(table.number(), archived.archive(), found));
+            group.write(new Command.NoteGaps(table.number(), archived.archive(), found, inspected));
         }
     }
 }

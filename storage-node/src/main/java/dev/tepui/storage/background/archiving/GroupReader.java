@@ -23,14 +23,16 @@ record GroupReader(Groups groups, ArchiveThreads threads, int group) {
     /** Upper bound of a group's in-flight transactions; exceeded only during a fault. */
     static final int PREPARED_MAX = 10_000;
 
+    private static final long SECOND_MILLIS = 1_000;
     private static final int COUNTS_MAX = 50;
 
     private static final int PAGE_ITEMS = 1_000;
     private static final int PAGE_BYTES = 256 << 10;
 
-    /** The time in the group's log. */
+    /** The time in the group's log, rounded down to a whole second. */
     ReadReply.TimeIs time() {
-        return (ReadReply.TimeIs) read(new Read.GetTime(PREPARED_MAX));
+        ReadReply.TimeIs exact = (ReadReply.TimeIs) read(new Read.GetTime(PREPARED_MAX));
+        return new ReadReply.TimeIs(exact.index(), exact.millis() - exact.millis() % SECOND_MILLIS, exact.prepared());
     }
 
     /** Returns the capture that retains the group's changes for an archive; null if the group does not retain them. */

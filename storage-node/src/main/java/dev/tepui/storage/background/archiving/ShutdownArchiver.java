@@ -229,7 +229,7 @@ public final class ShutdownArchiver {
                 && RecoveryCoverage.of(catalogue, state).includes(targetMillis)
                 && files.backupIds()
                         .containsAll(catalogue.backups().values().stream()
-                                .filter(backup -> backup.status() != Backup.Status.CREATING)
+                                .filter(Backup::isCompleted)
                                 .map(Backup::id)
                                 .toList());
     }

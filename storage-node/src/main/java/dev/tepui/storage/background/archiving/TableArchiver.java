@@ -9,7 +9,9 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
+import dev.tepui.storage.model.table.TableArchive;
 import dev.tepui.storage.task.TaskMonitor;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,6 +124,13 @@ final class TableArchiver {
         Position passed = capture.progress().passed();
         ArchiveProgress before =
                 known == null ? new ArchiveProgress(table, archived.archive(), passed, 0, 0, 0, 0) : known;
+        if (before.isInterrupted()) {
+            return resume(before);
+        }
+        if (known == null && TableArchive.hasUndoLog(archived.archive())) {
+            // A reader needs every change since the capture began, and must notice if the first ones are missing.
+            writer.changes(Position.START, passed, 0, List.of());
+        }
         // A new group's changes up to its split are in its parent's part of the archive.
         Position from = passed.isAfter(before.copied()) ? passed : before.copied();
         if (RecoveryEpoch.of(from.index()) < RecoveryEpoch.of(goal.index())) {
@@ -146,15 +155,26 @@ final class TableArchiver {
         if (first == 0 || archived.isContinuous() && isCopyWorthIt(after.bytes())) {
             startFullCopy();
         }
+        dueAtMillis = changes.complete() ? now + pauseMillis(after, before.gaps()) : now;
+        if (archived.isContinuous()) {
+            startDueChecks(before, first);
+        }
+        if (copies.get() != copiesBefore) {
+            // A full copy ended during this round, and the next regular round would be too late to record it.
+            dueAtMillis = now;
+        }
+        return after;
+    }
+
+    private void startDueChecks(ArchiveProgress recorded, long firstMillis) {
         // Nothing can expire before the first full copy.
-        if (archived.isContinuous() && first > 0 && retention.tryBegin(archived.table())) {
+        if (firstMillis > 0 && retention.tryBegin(archived.table())) {
             parts.threads()
                     .execute(
                             Lane.REMOVALS,
                             () -> run("retention", () -> retention.run(archived), failure -> retention.retrySoon()));
         }
-        dueAtMillis = changes.complete() ? now + pauseMillis(after, before.gaps()) : now;
-        if (archived.isContinuous() && before.firstMillis() > 0 && gaps.tryBegin(archived)) {
+        if (recorded.firstMillis() > 0 && gaps.tryBegin(archived, recorded)) {
             parts.threads()
                     .execute(
                             Lane.REMOVALS,
@@ -163,11 +183,19 @@ final class TableArchiver {
                                     this::detectGaps,
                                     failure -> checkFailures.note(archived, failure, List.of())));
         }
-        if (copies.get() != copiesBefore) {
-            // A full copy ended during this round, and the next regular round would be too late to record it.
-            dueAtMillis = now;
-        }
-        return after;
+    }
+
+    /**
+     * Continues after a skipped backlog, as soon as the store accepts a write. An idle group has written no file that
+     * covers its last recovery points, and a reader would follow the files into the hole.
+     */
+    private ArchiveProgress resume(ArchiveProgress before) {
+        Position idleUpTo =
+                Collections.max(List.of(before.copied(), before.skipped().after()));
+        writer.changes(before.copied(), idleUpTo, before.lastMillis(), List.of());
+        dueAtMillis = 0;
+        return new ArchiveProgress(
+                before.table(), before.archive(), before.skipped().upTo(), 0, 0, 0, 0);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.RestorableTimes;
 import dev.tepui.storage.pool.placement.Groups;
@@ -80,9 +81,18 @@ final class ArchiveEnds {
         long askedMillis = nowMillis.getAsLong();
         End notYet = askedMillis - export.toMillis() < RetryPolicy.OUTAGE_MAX_MILLIS ? new End.Ahead() : OVERDUE;
         return RestorableTimes.of(groups, table, askedMillis)
-                .<End>thenApply(times -> times.lastMillis() >= export.toMillis()
-                        ? new End.Reached(export.archive().endingAt(times.ends()))
-                        : notYet)
+                .thenApply(times -> endOf(export, times, notYet))
                 .toCompletableFuture();
+    }
+
+    private static End endOf(Job.Export export, RestorableTimes times, End notYet) {
+        ArchiveGap gap =
+                times.gapBetween(export.fromMillis() > 0 ? export.fromMillis() : export.toMillis(), export.toMillis());
+        if (gap != null) {
+            return new End.Unavailable(times.describe(gap));
+        }
+        return times.lastMillis() >= export.toMillis()
+                ? new End.Reached(export.archive().endingAt(times.ends()))
+                : notYet;
     }
 }

@@ -10,6 +10,7 @@ import dev.tepui.storage.model.command.ReadReply.InventoryIs;
 import dev.tepui.storage.model.pool.GroupLayout.Split;
 import dev.tepui.storage.model.table.RecoveredTable;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.catalogue.Backups;
 import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,7 +65,8 @@ final class RepairPlan {
         List<Step> steps = new ArrayList<>();
         catalogue.backups().values().stream()
                 .filter(backup -> backup.status() == Backup.Status.CREATING)
-                .forEach(backup -> steps.add(inCatalogue(new Command.RemoveBackup(backup.id()))));
+                .forEach(backup -> steps.add(inCatalogue(Backups.abortion(
+                        backup, "A forced recovery may have lost changes that the backup needs.", catalogue))));
         catalogue.jobs().values().stream()
                 .filter(job -> job.status() == Job.Status.RUNNING
                         && (job.work().table() != 0 || job.work().writesLikeAClient()))

@@ -3,6 +3,7 @@ package dev.tepui.storage.model.catalogue;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.table.TableArchive;
 import java.util.List;
 
 /**
@@ -36,6 +37,11 @@ public record Archive(String pool, String table, String name, GroupLayout layout
     /** The archive as a pool of that version may store it: members of earlier versions cannot read ends. */
     public Archive storableIn(int poolVersion) {
         return PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? this : endingAt(List.of());
+    }
+
+    /** See {@link TableArchive#hasUndoLog}. */
+    public boolean hasUndoLog() {
+        return TableArchive.hasUndoLog(name);
     }
 
     /** The number of parts in which it can be read, one per group. */

@@ -15,12 +15,13 @@ import java.util.Locale;
  * @param table the table as it was at that time
  * @param archive the location of its items
  * @param createdAtMillis the request time, epoch milliseconds
- * @param atMillis its recovery point, a whole second; 0 while it is CREATING
+ * @param atMillis its recovery point; 0 until that is fixed, or without an undo log until the backup is complete
  * @param expiresAtMillis when it is deleted automatically; 0 means never
  * @param items the number of items
  * @param bytes their size according to DynamoDB's size rules
  * @param resource UID of the Kubernetes resource that owns it, or null
  * @param window the earlier recovery points that a SYSTEM backup retains; null if it has only {@code atMillis}
+ * @param failure why it is FAILED, for a user; null otherwise
  */
 @RecordBuilder
 public record Backup(
@@ -36,8 +37,12 @@ public record Backup(
         long items,
         long bytes,
         String resource,
-        RecoveryWindow window)
+        RecoveryWindow window,
+        String failure)
         implements BackupBuilder.With {
+    /** A backup fails unless its recovery point is fixed this soon after its request. It allows for a failover. */
+    public static final long START_MAX_MILLIS = 30_000;
+
     private static final long DAY_MILLIS = 86_400_000;
 
     /** Who made it. Names are DynamoDB's. */
@@ -55,7 +60,9 @@ public record Backup(
         /** The table can be restored from it. */
         AVAILABLE,
         /** It was complete, but objects of it are missing. From pool version 13. */
-        DAMAGED
+        DAMAGED,
+        /** The state at its request cannot be produced. From pool version 16. */
+        FAILED
     }
 
     /** A backup of a single recovery point. */
@@ -85,6 +92,7 @@ public record Backup(
                 items,
                 bytes,
                 resource,
+                null,
                 null);
     }
 
@@ -111,7 +119,8 @@ public record Backup(
                 0,
                 0,
                 null,
-                window);
+                window,
+                null);
     }
 
     /** The same backup with that item count and size. */
@@ -136,6 +145,26 @@ public record Backup(
     /** The same completed backup as DAMAGED or as AVAILABLE. */
     public Backup marked(boolean isDamaged) {
         return withStatus(isDamaged ? Status.DAMAGED : Status.AVAILABLE);
+    }
+
+    /** Whether all its items have been archived, even if it is damaged now. */
+    public boolean isCompleted() {
+        return status == Status.AVAILABLE || status == Status.DAMAGED;
+    }
+
+    /** Whether the backup has been requested, and its recovery point is still to be fixed. */
+    public boolean awaitsTime() {
+        return status == Status.CREATING && archive.hasUndoLog() && atMillis == 0;
+    }
+
+    /** Whether it is too late for a recovery point to count as the time of the request. */
+    public boolean isOverdue(long nowMillis) {
+        return nowMillis - createdAtMillis > START_MAX_MILLIS;
+    }
+
+    /** Explains to a user that the backup has failed. */
+    public String describeFailure() {
+        return "Backup " + id + " has failed. " + failure;
     }
 
     /** The first recovery point that the backup retains. */

@@ -23,8 +23,8 @@ public record TableLineage(String name, List<String> tableIds, List<String> regi
     public Optional<Backup> recoveryPoint(Catalogue catalogue) {
         return tableIds.stream()
                 .flatMap(id -> catalogue.backups().values().stream()
-                        .filter(backup -> backup.status() != Backup.Status.CREATING
-                                && backup.table().id().equals(id))
+                        .filter(backup ->
+                                backup.isCompleted() && backup.table().id().equals(id))
                         .max(Comparator.comparingLong(Backup::atMillis))
                         .stream())
                 .findFirst();

@@ -2,6 +2,7 @@ package dev.tepui.storage.model.command;
 
 import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.BackupCodec;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
@@ -18,6 +19,9 @@ public final class ArchiveCommandCodec {
     /** A marker in place of the table number. It is followed by the gaps and then by the usual progress fields. */
     private static final int WITH_GAPS = -1;
 
+    /** A marker that precedes {@link #WITH_GAPS}, and is followed by the skipped range. From pool version 16. */
+    private static final int WITH_SKIP = -2;
+
     private ArchiveCommandCodec() {}
 
     static void put(BinaryWriter out, Command.OfArchiving command) {
@@ -25,8 +29,19 @@ public final class ArchiveCommandCodec {
             case Command.MarkTime(var atMillis) ->
                 CommandKind.MARK_TIME.put(out).putVarint(atMillis);
             case Command.NoteArchived(var progress) -> putAll(CommandKind.NOTE_ARCHIVED.put(out), progress);
-            case Command.NoteGaps(var table, var archive, var gaps) ->
-                BackupCodec.putGaps(CommandKind.NOTE_GAPS.put(out).putInt(table).putString(archive), gaps);
+            case Command.NoteGaps(var table, var archive, var gaps, var inspected) -> {
+                boolean isPlain = inspected.equals(Position.START);
+                CommandKind kind = isPlain ? CommandKind.NOTE_GAPS : CommandKind.NOTE_GAPS_UP_TO;
+                BackupCodec.putGaps(kind.put(out).putInt(table).putString(archive), gaps);
+                if (!isPlain) {
+                    ChangeCodec.putPosition(out, inspected);
+                }
+            }
+            case Command.SkipBacklog(var table, var archive, var passed, var idleUpTo) -> {
+                ChangeCodec.putPosition(
+                        CommandKind.SKIP_BACKLOG.put(out).putInt(table).putString(archive), passed);
+                ChangeCodec.putPosition(out, idleUpTo);
+            }
             case Command.LoadItems(var table, var items, var indexes) -> {
                 CommandKind.LOAD_ITEMS.put(out).putInt(table).putVarint(items.size());
                 for (Command.LoadedItem item : items) {
@@ -44,6 +59,11 @@ public final class ArchiveCommandCodec {
             case MARK_TIME -> new Command.MarkTime(in.getVarint());
             case NOTE_ARCHIVED -> new Command.NoteArchived(getAll(in));
             case NOTE_GAPS -> new Command.NoteGaps(in.getInt(), in.getString(), BackupCodec.getGaps(in));
+            case NOTE_GAPS_UP_TO ->
+                new Command.NoteGaps(in.getInt(), in.getString(), BackupCodec.getGaps(in), ChangeCodec.getPosition(in));
+            case SKIP_BACKLOG ->
+                new Command.SkipBacklog(
+                        in.getInt(), in.getString(), ChangeCodec.getPosition(in), ChangeCodec.getPosition(in));
             case LOAD_ITEMS ->
                 new Command.LoadItems(
                         in.getInt(),
@@ -64,6 +84,10 @@ public final class ArchiveCommandCodec {
 
     /** Appends an archive's progress in the format in which groups store it. */
     public static BinaryWriter put(BinaryWriter out, ArchiveProgress progress) {
+        if (!progress.skipped().equals(ArchiveProgress.Skip.NONE)) {
+            ChangeCodec.putPosition(out.putInt(WITH_SKIP), progress.skipped().after());
+            ChangeCodec.putPosition(out, progress.skipped().upTo());
+        }
         if (!progress.gaps().isEmpty()) {
             BackupCodec.putGaps(out.putInt(WITH_GAPS), progress.gaps());
         }
@@ -77,6 +101,11 @@ public final class ArchiveCommandCodec {
     /** Reads what {@link #put(BinaryWriter, ArchiveProgress)} wrote. */
     public static ArchiveProgress getProgress(BinaryReader in) {
         int first = in.getInt();
+        ArchiveProgress.Skip skipped = ArchiveProgress.Skip.NONE;
+        if (first == WITH_SKIP) {
+            skipped = new ArchiveProgress.Skip(ChangeCodec.getPosition(in), ChangeCodec.getPosition(in));
+            first = in.getInt();
+        }
         List<ArchiveGap> gaps = first == WITH_GAPS ? BackupCodec.getGaps(in) : List.of();
         return new ArchiveProgress(
                 first == WITH_GAPS ? in.getInt() : first,
@@ -86,7 +115,8 @@ public final class ArchiveCommandCodec {
                 in.getVarint(),
                 in.getVarint(),
                 in.getVarint(),
-                gaps);
+                gaps,
+                skipped);
     }
 
     static void put(BinaryWriter out, ReadReply.TimeIs time) {

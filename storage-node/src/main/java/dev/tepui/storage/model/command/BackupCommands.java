@@ -23,6 +23,17 @@ public sealed interface BackupCommands permits Command {
             implements OfBackups {}
 
     /**
+     * Sets the recovery point of a backup with an undo log, unless it has one. The backup fails instead if its request
+     * is too old. Returns {@code Reply.BackupIs}, or is rejected. From pool version 16.
+     *
+     * @param atMillis later than the time at which any group began to capture changes for the backup
+     */
+    record FixBackupTime(String id, long atMillis, long nowMillis) implements OfBackups {}
+
+    /** Fails a backup unless it is complete. Returns {@code Reply.BackupIs}, or is rejected. From pool version 16. */
+    record FailBackup(String id, String reason) implements OfBackups {}
+
+    /**
      * Completes a backup. Returns {@code Reply.BackupIs}. For {@code ends}, see {@link Archive}; it is empty before
      * pool version 9.
      */
@@ -93,6 +104,6 @@ public sealed interface BackupCommands permits Command {
     /** Removes jobs that have ended. */
     record ForgetJobs(List<String> jobs) implements OfBackups {}
 
-    /** Restarts a table's continuous backups from scratch and discards the existing ones. */
+    /** Restarts a table's continuous backups from scratch and discards the existing ones. Before pool version 16. */
     record RestartBackups(int table, long nowMillis) implements OfBackups {}
 }

@@ -34,6 +34,14 @@ final class BackupsCodec {
             case Command.KeepBackups(var backups) -> {
                 CommandKind.KEEP_BACKUPS.put(out).putList(backups, backup -> BackupCodec.put(out, backup));
             }
+            case Command.FixBackupTime(var id, var atMillis, var nowMillis) ->
+                CommandKind.FIX_BACKUP_TIME
+                        .put(out)
+                        .putString(id)
+                        .putVarint(atMillis)
+                        .putLong(nowMillis);
+            case Command.FailBackup(var id, var reason) ->
+                CommandKind.FAIL_BACKUP.put(out).putString(id).putString(reason);
             case Command.MarkBackup(var id, var isDamaged) ->
                 CommandKind.MARK_BACKUP.put(out).putString(id).putBoolean(isDamaged);
             case Command.RemoveBackup(var id) ->
@@ -81,6 +89,8 @@ final class BackupsCodec {
                         kind == CommandKind.FINISH_BACKUP ? List.of() : BackupCodec.getEnds(in));
             case NOTE_CRASH -> new Command.NoteCrash(in.getString(), BackupCodec.getAttempt(in));
             case KEEP_BACKUPS -> new Command.KeepBackups(in.getList(BackupCodec::getBackup));
+            case FIX_BACKUP_TIME -> new Command.FixBackupTime(in.getString(), in.getVarint(), in.getLong());
+            case FAIL_BACKUP -> new Command.FailBackup(in.getString(), in.getString());
             case MARK_BACKUP -> new Command.MarkBackup(in.getString(), in.getBoolean());
             case REMOVE_BACKUP -> new Command.RemoveBackup(in.getString());
             case BEGIN_JOB ->

@@ -115,7 +115,8 @@ public final class CommandCodec {
                     SET_TABLE_ACCESS,
                     DROP_ITEMS -> DeletionCommandCodec.get(kind, in);
             case BEGIN_SPLIT, PREPARE_SPLIT, SPLIT_GROUP, FINISH_SPLIT, OF_ALL_GROUPS -> SplitCodec.get(kind, in);
-            case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, NOTE_GAPS -> ArchiveCommandCodec.get(kind, in);
+            case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, NOTE_GAPS, NOTE_GAPS_UP_TO, SKIP_BACKLOG ->
+                ArchiveCommandCodec.get(kind, in);
             case FINISH_BACKUP_WITH_ENDS,
                     NOTE_CRASH,
                     BEGIN_BACKUP,
@@ -123,6 +124,8 @@ public final class CommandCodec {
                     KEEP_BACKUPS,
                     REMOVE_BACKUP,
                     MARK_BACKUP,
+                    FIX_BACKUP_TIME,
+                    FAIL_BACKUP,
                     BEGIN_JOB,
                     FINISH_PART,
                     FINISH_JOB,

@@ -130,7 +130,12 @@ enum CommandKind {
     ADVANCE_DELETION(184),
     IF_CONSUMERS_ARE(185),
     SET_TABLE_ACCESS(186),
-    DROP_ITEMS(187);
+    DROP_ITEMS(187),
+
+    SKIP_BACKLOG(190),
+    NOTE_GAPS_UP_TO(191),
+    FIX_BACKUP_TIME(192),
+    FAIL_BACKUP(193);
 
     private static final CodeTable<CommandKind> CODES = CodeTable.of(CommandKind.class, kind -> kind.code);
 

@@ -19,7 +19,8 @@ import java.util.TreeSet;
  *
  * <pre>
  * backup   01 · id · name · type 1 · status 1 · table · archive · created 8 · at varint · expires varint
- *          · items varint · bytes varint · resource; a backup with a recovery window has version 02 and then the window
+ *          · items varint · bytes varint · resource; a backup with a recovery window has version 02 and the window;
+ *          a failed backup ends with the reason
  * window   first recovery point 8 · gaps (from 8 · until 8) …
  * archive  pool · table · name · groups varint; where groups were split, instead of their number 2^32 varint · which
  *          hashes groups own, see {@link PlacementCodec}. Where ends are known, before the groups: 2^32 + 1 varint
@@ -74,12 +75,15 @@ public final class BackupCodec {
         if (backup.window() != null) {
             put(out, backup.window());
         }
+        if (backup.status() == Backup.Status.FAILED) {
+            out.putString(backup.failure());
+        }
     }
 
     /** Reads a backup. */
     public static Backup getBackup(BinaryReader in) {
         int version = getVersion(in, "backup", BACKUP_WITH_WINDOW);
-        return new Backup(
+        Backup backup = new Backup(
                 in.getString(),
                 in.getString(),
                 in.getCode(EnumCodes.BACKUP_TYPE),
@@ -92,7 +96,9 @@ public final class BackupCodec {
                 in.getVarint(),
                 in.getVarint(),
                 in.getOptionalString(),
-                version == VERSION ? null : getWindow(in));
+                version == VERSION ? null : getWindow(in),
+                null);
+        return backup.status() == Backup.Status.FAILED ? backup.withFailure(in.getString()) : backup;
     }
 
     /** Appends a recovery window. */

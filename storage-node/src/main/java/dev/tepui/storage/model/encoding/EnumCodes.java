@@ -150,6 +150,7 @@ final class EnumCodes {
                 case CREATING -> 0;
                 case AVAILABLE -> 1;
                 case DAMAGED -> 2;
+                case FAILED -> 3;
             });
 
     static final CodeTable<Job.Status> JOB_STATUS = CodeTable.of(Job.Status.class, constant -> switch (constant) {

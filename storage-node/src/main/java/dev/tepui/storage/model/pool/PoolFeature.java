@@ -86,7 +86,11 @@ public enum PoolFeature {
     /** Deleted tables and backups can be kept. A deleted table's sinks drain, and its streams outlive it. */
     UNDOABLE_DELETIONS(16, "Deleted tables and backups can be kept"),
     /** A renamed sink continues from its position. */
-    SINK_RENAMES(16);
+    SINK_RENAMES(16),
+    /** An archive's backlog can be skipped, which leaves a gap in the recovery window. */
+    SKIPPED_BACKLOGS(16),
+    /** A backup holds the state at its request, or fails. */
+    BACKUP_UNDO_LOGS(16);
 
     private final int since;
     private final String promise;

@@ -81,7 +81,7 @@ public final class BackupAdmin {
             return table == null
                     ? CompletableFuture.completedFuture(AdminResponse.of(
                             new Reply.Rejected(Kind.TABLE_NOT_FOUND, "Table not found: " + wanted.tableName())))
-                    : backups.begin(table, wanted.name(), wanted.resource(), attemptOrNull)
+                    : backups.begin(tables, table, wanted.name(), wanted.resource(), attemptOrNull)
                             .thenCompose(this::respond);
         });
     }
@@ -127,10 +127,10 @@ public final class BackupAdmin {
                         failure));
     }
 
-    /** Returns the reason why a backup is stalled. */
+    /** Returns the reason why a backup is stalled or has failed. */
     private CompletionStage<String> failure(Backup backup) {
         if (backup.status() != Backup.Status.CREATING) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(backup.failure());
         }
         String obstacle = backups.unavailableReason();
         return obstacle == null

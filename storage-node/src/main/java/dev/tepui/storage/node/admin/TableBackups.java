@@ -41,11 +41,16 @@ final class TableBackups {
                 settings.enabled() ? settings.periodDays() : null,
                 times.areKnown() ? times.earliestMillis() / 1e3 : null,
                 times.areKnown() ? times.latestMillis() / 1e3 : null,
-                failure);
+                failure,
+                times.closedGaps().isEmpty()
+                        ? null
+                        : times.closedGaps().stream()
+                                .map(gap -> new TableState.RecoveryGap(gap.fromMillis() / 1e3, gap.untilMillis() / 1e3))
+                                .toList());
     }
 
     private static String openGap(RestorableTimes times) {
-        ArchiveGap gap = times.gapBetween(times.lastMillis(), times.lastMillis());
+        ArchiveGap gap = times.lastMillis() < 0 ? null : times.gapBetween(times.lastMillis(), Long.MAX_VALUE - 1);
         return gap == null ? null : times.describe(gap);
     }
 }

@@ -343,8 +343,8 @@ public enum Metric {
             "reason"),
     ARCHIVE_RESTARTS(
             "tepui_archive_restarts_total",
-            "Restarts of a table's recovery window, because the archive backlog grew too large or objects"
-                    + " are missing from the object store.",
+            "New gaps in a table's recovery window, and aborted backups, because the archive backlog grew too large"
+                    + " or objects are missing from the object store.",
             "table"),
     BACKUP_CREATING_SECONDS(
             "tepui_backup_creating_seconds",

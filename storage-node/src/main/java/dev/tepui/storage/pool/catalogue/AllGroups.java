@@ -42,6 +42,17 @@ public record AllGroups(Groups groups, GroupLayout layout) {
                 .toArray(CompletableFuture[]::new));
     }
 
+    /** Completes with the latest of their group times, read consistently. */
+    CompletionStage<Long> latestTime() {
+        CompletionStage<Long> latest = CompletableFuture.completedFuture(0L);
+        for (int group = 0; group < layout.count(); group++) {
+            latest = latest.thenCombine(
+                    groups.read(group, new Read.GetTime(0), true),
+                    (before, reply) -> Math.max(before, ((ReadReply.TimeIs) reply).millis()));
+        }
+        return latest;
+    }
+
     /** Reads each group's part of a migrating table consistently. Groups that have dropped the table are omitted. */
     public CompletionStage<List<ReadReply.MigrationStateIs>> migrationStates(Table table, String captureOrNull) {
         Read read = new Read.GetMigrationState(table.number(), captureOrNull);

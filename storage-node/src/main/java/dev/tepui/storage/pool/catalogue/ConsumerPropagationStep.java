@@ -119,7 +119,10 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
                         captureOf(sink), sink.sink().selection().images(), sink.captureUse()));
         // No change may be trimmed before it is archived.
         Stream<Capture.Spec> archives = table.consumers().archives().wanted().stream()
-                .map(archive -> new Capture.Spec(captureOf(archive), new Images(false, true), Capture.Use.DELIVER));
+                .map(archive -> new Capture.Spec(
+                        captureOf(archive),
+                        new Images(TableArchive.hasUndoLog(archive.name()), true),
+                        Capture.Use.DELIVER));
         // Items are read when they are sent, so no images are needed. Existing items are sent the same way.
         Stream<Capture.Spec> regions = table.consumers().replicas().joined().stream()
                 .map(replica -> new Capture.Spec(captureOf(replica), Images.NONE, Capture.Use.DELIVER_ALL));

@@ -146,12 +146,19 @@ public record RestorableTimes(
 
     /** Explains one of the gaps to a user. */
     public String describe(ArchiveGap gap) {
-        return followsRecovery
-                ? "The recovery points " + gap.period()
-                        + " cannot be restored. The pool has had a forced recovery, which"
-                        + " leaves such a gap. If that was at another time, objects are missing from the object store"
-                : "Objects are missing from the object store, so the recovery points " + gap.period()
-                        + " cannot be restored";
+        String causes = followsRecovery
+                ? "a forced recovery of the pool, an outage of the object store,"
+                : "an outage of the object store";
+        return "The recovery points " + gap.period() + " cannot be restored, because of " + causes
+                + " or missing objects";
+    }
+
+    /** The gaps that are followed by recovery points, in ascending order. Overlapping gaps are merged. */
+    public List<ArchiveGap> closedGaps() {
+        long latest = latestMillis();
+        return ArchiveGap.merged(gaps).stream()
+                .filter(gap -> gap.untilMillis() > firstMillis && gap.untilMillis() <= latest)
+                .toList();
     }
 
     /** The recovery points before the last, in the form in which they are stored. */

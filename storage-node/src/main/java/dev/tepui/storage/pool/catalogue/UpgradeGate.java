@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.catalogue;
 
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.DataCommand;
@@ -117,7 +118,10 @@ public final class UpgradeGate {
 
     private static boolean backupCommandUses(Command.OfBackups command, PoolFeature feature) {
         return switch (command) {
-            case Command.BeginBackup ignored -> false;
+            case Command.BeginBackup begin ->
+                feature == PoolFeature.BACKUP_UNDO_LOGS && begin.archive().hasUndoLog();
+            case Command.FixBackupTime ignored -> feature == PoolFeature.BACKUP_UNDO_LOGS;
+            case Command.FailBackup ignored -> feature == PoolFeature.BACKUP_UNDO_LOGS;
             case Command.KeepBackups ignored -> false;
             case Command.RemoveBackup ignored -> false;
             case Command.RestartBackups ignored -> false;
@@ -173,7 +177,12 @@ public final class UpgradeGate {
                 feature == PoolFeature.GLOBAL_TABLES
                         || feature == PoolFeature.LOCAL_SINKS
                                 && replicate.items().stream().anyMatch(item -> item.origin() != null);
-            case Command.NoteGaps ignored -> feature == PoolFeature.ARCHIVE_BOUNDS;
+            case Command.NoteGaps found ->
+                feature
+                        == (found.inspected().equals(Position.START)
+                                ? PoolFeature.ARCHIVE_BOUNDS
+                                : PoolFeature.SKIPPED_BACKLOGS);
+            case Command.SkipBacklog ignored -> feature == PoolFeature.SKIPPED_BACKLOGS;
             case Command.ReopenTable ignored -> feature == PoolFeature.FORCED_RECOVERY;
             case Command.SetTableAccess ignored -> feature == PoolFeature.UNDOABLE_DELETIONS;
             case Command.DropItems ignored -> feature == PoolFeature.UNDOABLE_DELETIONS;

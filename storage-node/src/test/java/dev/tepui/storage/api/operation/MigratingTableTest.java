@@ -167,7 +167,7 @@ class MigratingTableTest {
     void shouldRestoreABackupAsAnOrdinaryTableUnlessItsDeclarationMigrates() {
         Backups backups = new Backups(
                 pool, () -> "pool", true, () -> PoolVersion.NEWEST, FakePoolTime.of(pool::nowMillis), () -> 1);
-        Reply begun = done(backups.begin(pool.current().get("items"), "backup", null, null));
+        Reply begun = done(backups.begin(pool, pool.current().get("items"), "backup", null, null));
         String arn = "arn:aws:dynamodb:us-east-1:000000000000:table/items/backup/"
                 + ((Reply.BackupIs) begun).backup().id();
         RestoreSource source = new RestoreSource(arn, null, null, 0);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.archive.file.MemoryScratch;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.model.catalogue.Backup;
+import dev.tepui.storage.model.changelog.ArchiveGap;
+import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
@@ -13,16 +15,18 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.region.RegionLink;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ArchiveBacklogLimiterTest {
     private static final long LIMIT = 5_000;
 
-    private final ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
+    private ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
     private boolean low;
 
     private ArchiveBacklogLimiter limit() {
@@ -45,9 +49,48 @@ class ArchiveBacklogLimiterTest {
         write(busy, 100);
         limit().run();
         assertThat(world.restarted).containsExactly("busy");
-        assertThat(world.catalogue().get("quiet").continuousBackups()).isEqualTo(quiet.continuousBackups());
-        assertThat(world.catalogue().get("busy").continuousBackups().archive())
-                .isNotEqualTo(busy.continuousBackups().archive());
+        assertThat(progress(quiet)).isNull();
+        assertThat(progress(busy).isInterrupted()).isTrue();
+        assertThat(world.catalogue().get("busy").continuousBackups()).isEqualTo(busy.continuousBackups());
+
+        limit().run();
+        assertThat(world.restarted).as("the skipped changes no longer count").containsExactly("busy");
+    }
+
+    /** The check and the round began before the backlog was skipped, and know nothing of the gap. */
+    @Test
+    void shouldKeepTheGapDespiteLateReports() {
+        Table table = world.declare("orders", true);
+        String archive = table.continuousBackups().archive();
+        world.copied(table, archive, 1_000, 5_000);
+        write(table, 100);
+        limit().run();
+
+        world.calm.write(0, new Command.NoteGaps(table.number(), archive, List.of()));
+        world.copied(table, archive, 1_000, 9_000);
+
+        assertThat(progress(table).gaps()).containsExactly(new ArchiveGap(6_000, ArchiveGap.OPEN));
+        assertThat(progress(table).lastMillis()).isEqualTo(5_000);
+    }
+
+    @Test
+    void shouldUseOnlyOldCommandsDuringAnUpgrade() {
+        world = new ArchiveTaskFixture(
+                "pool", new VirtualTime(), new MemoryObjectStore(), PoolFeature.SKIPPED_BACKLOGS.since() - 1);
+        Table table = world.declare("orders", true);
+        write(table, 100);
+
+        limit().run();
+
+        assertThat(progress(table)).isNull();
+        assertThat(world.catalogue().get("orders").continuousBackups().archive())
+                .isNotEqualTo(table.continuousBackups().archive());
+    }
+
+    private ArchiveProgress progress(Table table) {
+        ArchiveContext parts = world.parts();
+        return new GroupReader(parts.groups(), parts.threads(), 0)
+                .progress(table.number(), table.continuousBackups().archive());
     }
 
     /** Not immediately: a healthy store is about to receive the backlog, and weeks of history would be lost. */
@@ -67,14 +110,19 @@ class ArchiveBacklogLimiterTest {
     }
 
     @Test
-    void shouldAbortABackupInProgress() {
+    void shouldFailABackupInProgress() {
         Table table = world.declare("orders", false);
         Backup done = world.backUp(table, "1");
         world.beginBackup(table, "2");
         world.settle(world.catalogue().get("orders"));
         write(table, 100);
         limit().run();
-        assertThat(world.catalogue().backups()).containsOnlyKeys(done.id());
+        world.settle(world.catalogue().get("orders"));
+        Backup failed = world.catalogue().backups().get("2");
+        assertThat(failed.status()).isEqualTo(Backup.Status.FAILED);
+        assertThat(failed.failure()).contains("Check the object store");
+        assertThat(ArchiveReferences.of(world.catalogue(), world.pool, world.calm.layout()))
+                .containsExactly(done.archive().path());
     }
 
     /** A directory on an unreachable file server blocks every thread that accesses it. */

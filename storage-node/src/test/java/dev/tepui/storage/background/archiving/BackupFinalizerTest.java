@@ -24,21 +24,32 @@ import org.junit.jupiter.api.Test;
 class BackupFinalizerTest {
     @Test
     void shouldUseTheEarliestRecoveryPointThatAllGroupsCover() {
-        assertThat(BackupFinalizer.finishCommand("b", List.of(group(5_000, 9_000), group(8_000, 8_000))))
+        assertThat(BackupFinalizer.finishCommand("b", 0, List.of(group(5_000, 9_000), group(8_000, 8_000))))
                 .isEqualTo(new Command.FinishBackup("b", 8_000, 6, 200, List.of(Position.START, Position.START)));
     }
 
     @Test
     void shouldWaitForTheChangesBeforeTheRecoveryPoint() {
-        assertThat(BackupFinalizer.finishCommand("b", List.of(group(5_000, 7_000), group(8_000, 9_000))))
+        assertThat(BackupFinalizer.finishCommand("b", 0, List.of(group(5_000, 7_000), group(8_000, 9_000))))
+                .isNull();
+    }
+
+    @Test
+    void shouldKeepAFixedRecoveryPointAndWaitForTheChangesDuringEachCopy() {
+        assertThat(BackupFinalizer.finishCommand("b", 1_234, List.of(group(5_000, 5_000), group(8_000, 8_000)))
+                        .atMillis())
+                .isEqualTo(1_234);
+        assertThat(BackupFinalizer.finishCommand("b", 1_234, List.of(group(5_000, 5_000), group(8_000, 0))))
+                .isNull();
+        assertThat(BackupFinalizer.finishCommand("b", 5_001, List.of(group(5_000, 5_000))))
                 .isNull();
     }
 
     @Test
     void shouldWaitForItemsThatAreStillBeingCopied() {
-        assertThat(BackupFinalizer.finishCommand("b", List.of(group(5_000, 7_000), group(0, 0))))
+        assertThat(BackupFinalizer.finishCommand("b", 0, List.of(group(5_000, 7_000), group(0, 0))))
                 .isNull();
-        assertThat(BackupFinalizer.finishCommand("b", null)).isNull();
+        assertThat(BackupFinalizer.finishCommand("b", 0, null)).isNull();
     }
 
     @Test

@@ -76,6 +76,16 @@ class SplitGroupTest {
         return new FullCopyWriter(parts, new GroupReader(parts.groups(), parts.threads(), GROUP), table, writer());
     }
 
+    private Tables tables() {
+        return new ReplicatedTables(
+                world.groups,
+                () -> CompletableFuture.completedFuture(0L),
+                new ReplicatedTables.Follower(world::catalogue, () -> 0),
+                world.time,
+                new ReplicatedTables.Identity(
+                        UUID::randomUUID, FakePoolTime.of(world.time::nowMillis), () -> "pool", "local"));
+    }
+
     private ArchiveWriter writer() {
         return new ArchiveWriter(world.store, world.archive(table, archive), GROUP);
     }
@@ -118,7 +128,7 @@ class SplitGroupTest {
         assertThat(world.groups.split(GROUP)).isTrue();
 
         CompletableFuture<Reply> begun =
-                backups.begin(table, "nightly", null, null).toCompletableFuture();
+                backups.begin(tables(), table, "nightly", null, null).toCompletableFuture();
         world.time.pass(5_000);
 
         Backup backup = ((Reply.BackupIs) begun.join()).backup();
@@ -130,16 +140,10 @@ class SplitGroupTest {
     void shouldBeginARestoreWhenTheNewGroupIsKnown() {
         world.time.pass(60_000);
         world.copied(table, archive, 10_000, 50_000);
-        Tables tables = new ReplicatedTables(
-                world.groups,
-                () -> CompletableFuture.completedFuture(0L),
-                new ReplicatedTables.Follower(world::catalogue, () -> 0),
-                world.time,
-                new ReplicatedTables.Identity(
-                        UUID::randomUUID, FakePoolTime.of(world.time::nowMillis), () -> "pool", "local"));
+
         assertThat(world.groups.split(GROUP)).isTrue();
 
-        CompletableFuture<Reply> begun = tables.declare(
+        CompletableFuture<Reply> begun = tables().declare(
                         new TableDefinition(
                                 "restored",
                                 table.definition().attributes(),

@@ -201,6 +201,7 @@ class FilteredExportTest {
                 0,
                 0,
                 null,
+                null,
                 null);
         catalogue = new Catalogue(
                 2,

@@ -55,6 +55,12 @@ final class ArchiveMessages {
                 List.of(new ArchiveGap(MILLIS, MILLIS + 5_000), new ArchiveGap(MILLIS + 9_000, ArchiveGap.OPEN));
         all.put("request-note-gaps", request(new Command.NoteGaps(7, "continuous-300", gaps)));
         all.put("read-reply-archives-are-with-gaps", new ReadReply.ArchivesAre(List.of(progress.with(gaps), progress)));
+        ArchiveProgress.Skip skip = new ArchiveProgress.Skip(Position.endOf(310), Position.endOf(900));
+        all.put(
+                "request-skip-backlog",
+                request(new Command.SkipBacklog(7, "continuous-300", progress.copied(), skip.after())));
+        all.put("request-note-gaps-up-to", request(new Command.NoteGaps(7, "continuous-300", gaps, skip.upTo())));
+        all.put("read-reply-archives-are-with-skip", new ReadReply.ArchivesAre(List.of(progress.skipping(skip))));
         all.put("request-load-items", request(new Command.LoadItems(7, items, FULL_WRITE.indexes())));
         all.put("request-load-plain-items", request(new Command.LoadItems(7, items, null)));
         UUID id = new UUID(0x0102030405060708L, 0x090A0B0C0D0E0F10L);

@@ -91,6 +91,11 @@ final class BackupsMessages {
                 request(new Command.BeginBackup("b1", "nightly", "orders", split, null, MILLIS)));
         all.put("request-finish-backup", request(new Command.FinishBackup("b1", MILLIS, 3, 1L << 33, List.of())));
         all.put("request-keep-backups", request(new Command.KeepBackups(List.of(BACKUP))));
+        all.put("request-fix-backup-time", request(new Command.FixBackupTime("b1", MILLIS + 1, MILLIS)));
+        all.put("request-fail-backup", request(new Command.FailBackup("b1", "A reason.")));
+        all.put(
+                "reply-backup-is-failed",
+                new Reply.BackupIs(BACKUP.withStatus(Backup.Status.FAILED).withFailure("A reason.")));
         all.put("request-mark-backup", request(new Command.MarkBackup("b1", true)));
         all.put("request-remove-backup", request(new Command.RemoveBackup("b1")));
         Job.Work restore = new Job.Restore(7, ARCHIVE, MILLIS, ARN, "b1", 0);

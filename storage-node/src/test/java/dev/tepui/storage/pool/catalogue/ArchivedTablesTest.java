@@ -190,8 +190,9 @@ class ArchivedTablesTest {
         assertThat(restore("copy", new RestoreSource(null, "orders", null, 75_000)))
                 .isEqualTo(new Reply.Rejected(
                         Kind.INVALID_RESTORE_TIME,
-                        "Table 'orders': Objects are missing from the object store, so the recovery points "
-                                + gap.period() + " cannot be restored"));
+                        "Table 'orders': The recovery points " + gap.period()
+                                + " cannot be restored, because of an outage"
+                                + " of the object store or missing objects"));
         assertThat(restoreWork("copy", 65_000).atMillis()).isEqualTo(65_000);
         assertThat(RecoveryHistory.of(groups, groups.catalogue(), "orders", 8 * 24 * 60 * MINUTE))
                 .isCompletedWithValue(new RecoveryHistory("orders", List.of()));

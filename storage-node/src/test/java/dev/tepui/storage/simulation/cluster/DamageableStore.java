@@ -177,7 +177,7 @@ record DamageableStore(Store intact, AtomicReference<Damage> badFile, DamageRepo
 
     @Override
     public long approximateBytes(Range range) {
-        return intact.approximateBytes(range);
+        return intact.approximateBytes(range) + Ballast.bytes(intact, range);
     }
 
     @Override

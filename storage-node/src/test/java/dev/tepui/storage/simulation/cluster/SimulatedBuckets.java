@@ -19,6 +19,7 @@ public final class SimulatedBuckets {
     private final EventLoop loop;
     private final Map<String, MemoryObjectStore> buckets = new TreeMap<>();
     private final Disturbance disturbance;
+    private final List<String> rejectedNameParts = new ArrayList<>();
 
     SimulatedBuckets(EventLoop loop) {
         this.loop = loop;
@@ -30,6 +31,13 @@ public final class SimulatedBuckets {
 
     public Disturbance disturbance() {
         return disturbance;
+    }
+
+    /** Fails all writes to the archives of a table. Returns what ends that. */
+    public Runnable rejectArchivesOf(String tableId) {
+        String part = "/tables/" + tableId + "/";
+        rejectedNameParts.add(part);
+        return () -> rejectedNameParts.remove(part);
     }
 
     /** Returns a bucket without delays and failures. The bucket of a pool has the name of its region. */
@@ -69,6 +77,9 @@ public final class SimulatedBuckets {
         public void put(String name, byte[] content) {
             loop.faultPoints().pass("put " + kindOf(name));
             disturbance.travel();
+            if (rejectedNameParts.stream().anyMatch(name::contains)) {
+                throw new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "the request timed out", null);
+            }
             bucket.put(name, content);
             try {
                 disturbance.travel();

@@ -80,7 +80,7 @@ public final class SimulatedMember {
             variables.put("TEPUI_ACCESS_FILE", world.accessFile().toString());
         }
         // The default is a share of the volume, and a nearly full one has only kilobytes.
-        variables.put("TEPUI_ARCHIVE_BACKLOG_BYTES", Long.toString(10L << 30));
+        variables.put("TEPUI_ARCHIVE_BACKLOG_BYTES", Long.toString(Ballast.LIMIT_BYTES));
         variables.putAll(world.setup.variables());
         Configuration configuration = Configuration.from(variables);
         process = new SimulatedProcess(world.loop, host, () -> clockAheadMillis);

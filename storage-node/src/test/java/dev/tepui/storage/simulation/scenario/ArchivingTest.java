@@ -67,25 +67,6 @@ class ArchivingTest {
         });
     }
 
-    /** An outage must not fill the disk. */
-    @Test
-    void shouldRestartTheArchiveWhenTheBacklogGrowsTooLarge() {
-        run(Map.of("TEPUI_ARCHIVE_SECONDS", "1", "TEPUI_ARCHIVE_BACKLOG_BYTES", "200"), () -> {
-            world.buckets().disturbance().fail(1);
-            long before = now();
-            world.await("a restart of the archive", () -> {
-                write(2);
-                return restarts() > 0;
-            });
-
-            world.buckets().disturbance().fail(0);
-
-            awaitRecoveryPoint();
-            assertThat(window("Earliest")).isGreaterThan(before);
-            checkRestore(window("Latest"));
-        });
-    }
-
     /** The deletion takes seconds, however rarely changes are archived. */
     @Test
     void shouldKeepTheLastRecoveryPointOfADeletedTable() {

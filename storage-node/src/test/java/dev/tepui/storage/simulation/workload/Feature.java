@@ -18,6 +18,7 @@ public enum Feature {
     SINKS(Sinks::new),
     BACKUPS(Backups::new),
     RECOVERY_POINTS(RecoveryPoints::new),
+    ARCHIVE_OUTAGES(ArchiveOutages::new),
     EXPORTS(Exports::new),
     RESTORES_IN_PLACE(RestoresInPlace::new),
     BULK_PUTS(BulkPuts::new),
@@ -48,7 +49,7 @@ public enum Feature {
 
     /** Whether it makes a run much longer. Fewer seeds use such a feature. */
     public boolean isCostly() {
-        return Set.of(LEAP, REMOVAL, REGIONS, MOVES, LARGE_ITEMS, OVERLOAD, UPGRADE, MEMBER_CHANGES)
+        return Set.of(LEAP, REMOVAL, REGIONS, MOVES, LARGE_ITEMS, OVERLOAD, UPGRADE, MEMBER_CHANGES, ARCHIVE_OUTAGES)
                 .contains(this);
     }
 

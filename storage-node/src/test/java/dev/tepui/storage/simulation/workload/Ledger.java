@@ -89,6 +89,13 @@ final class Ledger {
         tables.checkIndexes(table);
     }
 
+    /** Checks that a copy of the table has exactly the items that had been acknowledged at some time. */
+    void checkCopy(String copy, Set<String> acknowledgedThen) {
+        Set<String> found = new TreeSet<>(tables.consume(copy).keySet());
+        found.removeAll(unknown);
+        assertThat(found).as("the items of " + copy).isEqualTo(acknowledgedThen);
+    }
+
     private void check(Set<String> keys, String description) {
         Set<String> found = new TreeSet<>(keys);
         found.removeAll(unknown);

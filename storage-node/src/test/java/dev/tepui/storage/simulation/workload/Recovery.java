@@ -1,5 +1,7 @@
 package dev.tepui.storage.simulation.workload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
@@ -25,7 +27,14 @@ public final class Recovery {
 
     /** Returns the ARN of a complete backup. */
     public String backUp(String table) {
-        String arn = world.await(
+        String arn = beginBackup(table);
+        awaitBackup(arn);
+        return arn;
+    }
+
+    /** Returns the ARN of a backup as soon as its request has succeeded. */
+    public String beginBackup(String table) {
+        return world.await(
                         "a backup of " + table + " to begin",
                         () -> client.persistently("CreateBackup", "{'TableName': '%s', 'BackupName': 'backup'}", table)
                                 .expecting(
@@ -34,16 +43,17 @@ public final class Recovery {
                                         "ContinuousBackupsUnavailableException"),
                         Response::isSuccess)
                 .text("/BackupDetails/BackupArn");
-        world.await(
-                "the backup " + arn,
-                () -> describeBackup(arn)
-                        .at("/BackupDetails/BackupStatus")
-                        .asText()
-                        .equals("AVAILABLE"));
-        return arn;
     }
 
-    JsonNode describeBackup(String arn) {
+    public void awaitBackup(String arn) {
+        world.await("the backup " + arn, () -> backupStatus(arn).equals("AVAILABLE"));
+    }
+
+    public String backupStatus(String arn) {
+        return describeBackup(arn).at("/BackupDetails/BackupStatus").asText();
+    }
+
+    public JsonNode describeBackup(String arn) {
         return client.persistently("DescribeBackup", "{'BackupArn': '%s'}", arn)
                 .expecting()
                 .body()
@@ -83,6 +93,35 @@ public final class Recovery {
                 .expecting()
                 .body()
                 .at("/ContinuousBackupsDescription/PointInTimeRecoveryDescription");
+    }
+
+    /** Waits until a table's recovery window has a second after all writes so far, and returns that second. */
+    public long awaitRecoveryPoint(String table) {
+        return awaitRecoveryPoint(table, world.loop().main().epochMillis() / 1_000 + 1);
+    }
+
+    /** Returns the latest recovery point of a table, as soon as it is after that epoch second. */
+    long awaitRecoveryPoint(String table, long second) {
+        return world.await(
+                        "a recovery point of " + table,
+                        () -> window(table),
+                        window -> window.path("LatestRestorableDateTime").asLong() > second
+                                && window.path("EarliestRestorableDateTime").asLong()
+                                        < window.path("LatestRestorableDateTime")
+                                                .asLong())
+                .path("LatestRestorableDateTime")
+                .asLong();
+    }
+
+    /** Returns the error of a restore to an epoch second that must be in a gap. */
+    public String rejectedRestore(String table, long second) {
+        Response response = client.persistently(
+                "RestoreTableToPointInTime",
+                "{'SourceTableName': '%s', 'TargetTableName': 'rejected', 'RestoreDateTime': %d}",
+                table,
+                second);
+        assertThat(response.error()).isEqualTo("InvalidRestoreTimeException");
+        return response.body().toString();
     }
 
     /** Starts to restore a table to an epoch second, as a new table. */

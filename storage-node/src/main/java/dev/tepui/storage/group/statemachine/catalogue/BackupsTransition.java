@@ -20,6 +20,8 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
     public Reply apply(Command.OfBackups command, Supplier<Catalogue> stored, ApplyContext step) {
         return switch (command) {
             case Command.BeginBackup begin -> begin(begin, step);
+            case Command.FixBackupTime fix -> fixTime(fix, step);
+            case Command.FailBackup(var id, var reason) -> fail(id, reason, step);
             case Command.FinishBackup finish -> finish(finish, step);
             case Command.KeepBackups keep -> keep(keep, step);
             case Command.MarkBackup mark -> mark(mark, step);
@@ -78,6 +80,42 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         return new Reply.BackupIs(backup);
     }
 
+    private Reply fixTime(Command.FixBackupTime fix, ApplyContext step) {
+        Backup backup = records.backup(step.before(), fix.id());
+        if (backup == null) {
+            return notFound(fix.id());
+        }
+        if (!backup.awaitsTime()) {
+            return new Reply.BackupIs(backup);
+        }
+        if (backup.isOverdue(fix.nowMillis())) {
+            return fail(
+                    fix.id(),
+                    "The pool could not reach all replication groups within " + Backup.START_MAX_MILLIS / 1_000
+                            + " seconds of the request, so it has not recorded the table's state at that time.",
+                    step);
+        }
+        return replace(backup.withAtMillis(fix.atMillis()), step);
+    }
+
+    private Reply fail(String id, String reason, ApplyContext step) {
+        Backup backup = records.backup(step.before(), id);
+        if (backup == null) {
+            return notFound(id);
+        }
+        if (backup.status() != Backup.Status.CREATING) {
+            return new Reply.BackupIs(backup);
+        }
+        endArchive(backup, step);
+        return replace(backup.withStatus(Backup.Status.FAILED).withFailure(reason), step);
+    }
+
+    private Reply replace(Backup backup, ApplyContext step) {
+        records.save(step.writes(), backup);
+        incrementVersion(step);
+        return new Reply.BackupIs(backup);
+    }
+
     private Reply finish(Command.FinishBackup finish, ApplyContext step) {
         Backup backup = records.backup(step.before(), finish.id());
         if (backup == null) {
@@ -88,20 +126,15 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
         }
         Backup available = backup.available(finish.atMillis(), finish.items(), finish.bytes(), finish.ends());
         endArchive(backup, step);
-        records.save(step.writes(), available);
-        incrementVersion(step);
-        return new Reply.BackupIs(available);
+        return replace(available, step);
     }
 
     private Reply mark(Command.MarkBackup mark, ApplyContext step) {
         Backup backup = records.backup(step.before(), mark.id());
-        if (backup == null || backup.status() == Backup.Status.CREATING) {
+        if (backup == null || !backup.isCompleted()) {
             return notFound(mark.id());
         }
-        Backup marked = backup.marked(mark.isDamaged());
-        records.save(step.writes(), marked);
-        incrementVersion(step);
-        return new Reply.BackupIs(marked);
+        return replace(backup.marked(mark.isDamaged()), step);
     }
 
     private Reply keep(Command.KeepBackups keep, ApplyContext step) {

@@ -2,7 +2,6 @@ package dev.tepui.storage.group.statemachine.catalogue;
 
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.PointView;
-import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Kept;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
@@ -39,8 +38,7 @@ public record DeletionTransition(CatalogueRecords records, CatalogueTransition t
 
     public Reply defer(Command.DeferBackupDeletion defer, ApplyContext step) {
         Reply reply = backups.remove(new Command.RemoveBackup(defer.id()), step);
-        if (reply instanceof Reply.BackupIs(var backup)
-                && (backup.status() == Backup.Status.AVAILABLE || backup.status() == Backup.Status.DAMAGED)) {
+        if (reply instanceof Reply.BackupIs(var backup) && backup.isCompleted()) {
             records.save(step.writes(), Kept.of(backup, defer.term()));
         }
         return reply;

@@ -75,6 +75,9 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
         if (backup == null) {
             return BackupsTransition.notFound(id);
         }
+        if (backup.status() == Backup.Status.FAILED) {
+            return new Reply.Rejected(Kind.BACKUP_NOT_FOUND, backup.describeFailure());
+        }
         boolean free =
                 backup.status() != Backup.Status.CREATING && records.note(step.before(), Entries.READERS, id) == null;
         return free ? null : BackupsTransition.inUse(id);

@@ -6,6 +6,7 @@ import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Captures;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.ArchiveCommandCodec;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -57,11 +58,26 @@ public record ArchiveRecords(int group) {
     void replaceGaps(ApplyContext step, Command.NoteGaps found) {
         List<ArchiveProgress> before = of(step.before(), found.table());
         List<ArchiveProgress> after = before.stream()
-                .map(known -> known.archive().equals(found.archive()) ? known.with(found.gaps()) : known)
+                .map(known -> known.archive().equals(found.archive())
+                                && !known.skipped().upTo().isAfter(found.inspected())
+                        ? known.with(found.gaps())
+                        : known)
                 .toList();
         if (!after.equals(before)) {
             save(step, found.table(), after);
         }
+    }
+
+    /** Records that the changes after an archive's position {@code passed} and up to this entry are discarded. */
+    void skip(ApplyContext step, Command.SkipBacklog skip) {
+        List<ArchiveProgress> all = new ArrayList<>(of(step.before(), skip.table()));
+        ArchiveProgress before = all.stream()
+                .filter(known -> known.archive().equals(skip.archive()))
+                .findFirst()
+                .orElseGet(() -> new ArchiveProgress(skip.table(), skip.archive(), skip.passed(), 0, 0, 0, 0));
+        all.remove(before);
+        all.add(before.skipping(new ArchiveProgress.Skip(skip.idleUpTo(), Position.endOf(step.index()))));
+        save(step, skip.table(), all);
     }
 
     private void save(ApplyContext step, int table, List<ArchiveProgress> archives) {

@@ -39,6 +39,12 @@ public record ArchiveTransition(
                 archives.replaceGaps(step, found);
                 yield new Reply.Done();
             }
+            case Command.SkipBacklog skip -> {
+                if (changes.trySkip(skip, step)) {
+                    archives.skip(step, skip);
+                }
+                yield new Reply.Done();
+            }
             case Command.LoadItems load -> load(load, step);
         };
     }

@@ -116,6 +116,24 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
                 captures -> captures.withoutFailure(capture).withDelivered(capture, progress.copied()));
     }
 
+    /** Moves an archive's capture to this entry, unless it has advanced or ended. Its failure stays recorded. */
+    boolean trySkip(Command.SkipBacklog skip, ApplyContext step) {
+        Captures before = captures(step.before(), skip.table());
+        Capture capture = before.find(ArchiveProgress.captureOf(skip.archive()));
+        if (capture == null
+                || !capture.isDelivered()
+                || !capture.progress().passed().equals(skip.passed())) {
+            return false;
+        }
+        save(
+                step,
+                skip.table(),
+                before,
+                before.withDelivered(capture.name(), Position.endOf(step.index()))
+                        .withFailure(capture.name(), capture.progress().failure()));
+        return true;
+    }
+
     public Reply recordFailure(Command.NoteFailure command, ApplyContext step) {
         return change(step, command.table(), captures -> captures.withFailure(command.capture(), command.reason()));
     }

@@ -13,7 +13,10 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 public record GroupTime(int group) {
     private static final int VERSION = 1;
 
-    /** Returns the time in epoch milliseconds, always a whole second, or 0 if it has never been set. */
+    /**
+     * Returns the time in epoch milliseconds, or 0 if it has never been set. Only a backup marks a fraction of a
+     * second.
+     */
     public long of(PointView view) {
         byte[] value = view.get(Family.CHANGES, StoreLayout.groupTime(group));
         if (value == null) {
