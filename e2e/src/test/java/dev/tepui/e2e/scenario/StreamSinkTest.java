@@ -86,14 +86,23 @@ class StreamSinkTest {
         try (Receiver receiver = new Receiver();
                 DynamoDbClient client = cluster.dynamoDb();
                 HttpClient function = HttpClient.newHttpClient()) {
-            cluster.apply(Manifests.table(name) + """
+            String manifest = Manifests.table(name) + """
                       streamSinks:
                       - {name: hook, url: "%s", credentialsSecretName: %s}
                       - {name: mail, function: {}}
-                    """.formatted(receiver.url(), name));
+                    """.formatted(receiver.url(), name);
+            cluster.apply(manifest);
             cluster.awaitReady(name);
             awaitMessage(cluster, name, "The Secret " + name + " does not exist");
             put(client, name, "early");
+
+            // The renamed sink keeps that change.
+            cluster.apply(manifest.replace("{name: hook,", "{name: webhook,"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(cluster.table(name).getStatus().getStreamSinks())
+                                    .extracting(StreamSinkStatus::name)
+                                    .containsExactlyInAnyOrder("webhook", "mail"));
 
             cluster.apply(secret(name, "first-token"));
             await().atMost(PATIENCE).until(() -> receiver.has(Map.of("early", 1)));
