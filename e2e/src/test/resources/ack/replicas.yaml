@@ -29,7 +29,7 @@ spec:
     streamEnabled: true
     streamViewType: NEW_AND_OLD_IMAGES
   tableReplicas:
-    - regionName: eu-west-1
+    - regionName: us-east-1
       globalSecondaryIndexes:
         - indexName: GSI1
           provisionedThroughputOverride:

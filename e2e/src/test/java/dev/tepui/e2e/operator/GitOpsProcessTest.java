@@ -88,6 +88,7 @@ class GitOpsProcessTest {
         api = operator.api();
         pool = operator.pool();
         pool.reportProtection();
+        api.apply(SECRETS + "/keys", text("gitops/keys.yaml"));
         newPool = api.apply(POOL, text("gitops/pool.yaml"), AS_TOOL);
         operator.awaitReady(POOL);
     }
@@ -172,6 +173,7 @@ class GitOpsProcessTest {
     void shouldBeTheSoleManagerOfItsObjectsAndUseApply() throws Exception {
         Map<String, JsonNode> objects = api.objects(NAMESPACE);
         objects.keySet().removeIf(path -> path.contains("/tables/") || path.contains("/events/"));
+        objects.remove(SECRETS + "/keys");
         assertThat(objects).hasSizeGreaterThan(8);
 
         objects.forEach((path, object) -> {

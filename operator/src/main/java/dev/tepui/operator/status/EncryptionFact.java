@@ -68,8 +68,8 @@ final class EncryptionFact {
                 ? Optional.empty()
                 : Optional.of(new Advice(
                         ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "sseSpecification: the KMS key has no effect. The table has its own data key, which is"
-                                + " always protected by the pool's key."));
+                        "sseSpecification: the KMS key has no effect, because the pool's key protects the table's"
+                                + " data key."));
     }
 
     private static String encrypted(ObservedPool observed, List<NodeStatus.Encryption> reported) {
