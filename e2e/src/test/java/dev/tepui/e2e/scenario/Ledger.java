@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Gatherers;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -111,9 +112,9 @@ public final class Ledger implements AutoCloseable {
 
     /** The same in a copy of the table. */
     void assertNothingLost(DynamoDbClient client, String copy) {
-        List<String> keys = List.copyOf(acknowledged.keySet());
-        for (int from = 0; from < keys.size(); from += READ_AT_ONCE) {
-            List<String> some = keys.subList(from, Math.min(from + READ_AT_ONCE, keys.size()));
+        for (List<String> some : acknowledged.keySet().stream()
+                .gather(Gatherers.windowFixed(READ_AT_ONCE))
+                .toList()) {
             Map<String, String> found = read(client, copy, some);
             some.forEach(key -> assertThat(found.get(key))
                     .as("acknowledged item %s of %s", key, copy)

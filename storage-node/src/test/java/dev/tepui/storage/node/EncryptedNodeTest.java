@@ -63,10 +63,9 @@ class EncryptedNodeTest {
     }
 
     @Test
-    @SuppressWarnings("try") // The node is reached by its address.
     void shouldEncryptAPreviouslyUnencryptedPool() throws Exception {
         Files.createDirectories(objects());
-        try (NodeInProcess node = start(null)) {
+        try (NodeInProcess _ = start(null)) {
             createTable();
             put("first");
             assertThat(status().containsKey("encryption")).isFalse();
@@ -75,7 +74,7 @@ class EncryptedNodeTest {
         assertThat(data().resolve("keys")).doesNotExist();
 
         PoolSecret secret = new PoolSecret(root.resolve("secret")).with(1);
-        try (NodeInProcess node = start(secret)) {
+        try (NodeInProcess _ = start(secret)) {
             // Succeeds once the pool has detected that all members support backups.
             await().atMost(PATIENCE).untilAsserted(() -> call("UpdateContinuousBackups", """
                     {"TableName": "orders",
@@ -101,13 +100,13 @@ class EncryptedNodeTest {
                         rejected -> assertThat(NodeInProcess.exitCode(rejected)).isEqualTo(ExitCode.CONFIGURATION))
                 .hasMessageContaining("it needs key-1 (");
         secret.with(2);
-        try (NodeInProcess node = start(secret)) {
+        try (NodeInProcess _ = start(secret)) {
             await().atMost(PATIENCE)
                     .until(() -> new JsonArray(List.of("key-1"))
                             .equals(status().getJsonObject("encryption").getJsonArray("removable")));
         }
         secret.without(1);
-        try (NodeInProcess node = start(secret)) {
+        try (NodeInProcess _ = start(secret)) {
             assertHolds("first", "second");
             call("RestoreTableFromBackup", "{\"TargetTableName\": \"restored\", \"BackupArn\": \"" + backup + "\"}");
             awaitActive("restored");

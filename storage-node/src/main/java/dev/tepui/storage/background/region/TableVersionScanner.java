@@ -15,6 +15,7 @@ import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,9 +167,8 @@ record TableVersionScanner(Groups groups, Table table) {
 
     private CompletionStage<Void> readDigests(int group, List<Bytes> places, Map<Bytes, ReadReply.StampedPlace> found) {
         CompletionStage<Void> done = CompletableFuture.completedFuture(null);
-        for (int from = 0; from < places.size(); from += DIGESTS_PER_READ) {
-            Read read = new Read.GetDigests(
-                    table.number(), places.subList(from, Math.min(places.size(), from + DIGESTS_PER_READ)));
+        for (List<Bytes> batch : Batches.of(places, DIGESTS_PER_READ)) {
+            Read read = new Read.GetDigests(table.number(), batch);
             done = done.thenCompose(before -> groups.read(group, read, true)).thenAccept(reply -> {
                 if (!(reply instanceof ReadReply.PlacesAre are)) {
                     throw splitFailure();

@@ -31,18 +31,8 @@ interface Kernel {
 
     /** Returns the fastest kernel for this CPU and JVM. */
     static Kernel fastest() {
-        return VectorCapabilities.ofThisJvm().hasFastVectors() && VectorModule.tryLoad() ? wide() : new ScalarKernel();
-    }
-
-    /** Returns the SIMD kernel, which requires the module {@code jdk.incubator.vector}. */
-    static Kernel wide() {
-        try {
-            // Loaded by name because it is compiled separately, see the module's pom.xml.
-            return (Kernel) Class.forName(Kernel.class.getPackageName() + ".SimdKernel")
-                    .getDeclaredConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot load the SIMD kernel; the binary is incomplete", e);
-        }
+        return VectorCapabilities.ofThisJvm().hasFastVectors() && VectorModule.tryLoad()
+                ? new SimdKernel()
+                : new ScalarKernel();
     }
 }

@@ -9,8 +9,8 @@ import jdk.incubator.vector.VectorShape;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * The {@link Kernel} that uses the CPU's SIMD instructions through the Vector API. Created only by {@link Kernel#wide},
- * on a JVM that has the module.
+ * The {@link Kernel} that uses the CPU's SIMD instructions through the Vector API. It requires the module
+ * {@code jdk.incubator.vector}, which {@link Kernel#fastest} loads first.
  */
 final class SimdKernel implements Kernel {
     private static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FloatPassTest {
     private static final int COUNT = 40;
-    private static final Kernel[] KERNELS = {Kernel.wide(), new ScalarKernel()};
+    private static final Kernel[] KERNELS = {new SimdKernel(), new ScalarKernel()};
 
     private final RandomGenerator random = Seed.random(FloatPassTest.class);
 

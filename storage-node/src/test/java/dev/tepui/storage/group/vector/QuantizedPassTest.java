@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class QuantizedPassTest {
-    private static final Kernel[] KERNELS = {Kernel.wide(), new ScalarKernel()};
+    private static final Kernel[] KERNELS = {new SimdKernel(), new ScalarKernel()};
     private static final int[] DIMENSIONS = {1, 2, 3, 31, 32, 33, 64, 100, 767, 4_096};
 
     private final RandomGenerator random = Seed.random(QuantizedPassTest.class);

@@ -20,7 +20,7 @@ class VectorModuleTest {
                 return;
             }
             float[] sums = new float[1];
-            Kernel.wide().products(new float[] {1, 2, 3}, new float[] {4, 5, 6}, 1, sums);
+            new SimdKernel().products(new float[] {1, 2, 3}, new float[] {4, 5, 6}, 1, sums);
             System.out.println("product=" + sums[0]);
         }
     }
