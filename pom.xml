@@ -52,77 +52,79 @@
     <!-- Reproducible archives: every build of a commit gives the same bytes. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <azure.blob.version>12.35.0</azure.blob.version>
-    <azure.common.version>12.34.0</azure.common.version>
-    <azure.core.version>1.58.1</azure.core.version>
-    <azure.http.version>1.1.4</azure.http.version>
-    <azure.identity.version>1.18.4</azure.identity.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <azure.blob.version>12.37.3</azure.blob.version>
+    <azure.common.version>12.36.3</azure.common.version>
+    <azure.core.version>1.62.0</azure.core.version>
+    <azure.http.version>1.4.0</azure.http.version>
+    <azure.identity.version>1.19.1</azure.identity.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <cel.version>0.14.0</cel.version>
-    <checkstyle.version>14.4.0</checkstyle.version>
-    <cloudevents.version>4.0.1</cloudevents.version>
+    <cel.version>0.15.0</cel.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
     <commons.compress.version>1.28.0</commons.compress.version>
-    <cyclonedx.version>12.1.0</cyclonedx.version>
+    <cyclonedx.version>13.5.0</cyclonedx.version>
     <dax.client.version>2.0.10</dax.client.version>
     <disruptor.version>3.3.7</disruptor.version>
     <dynamodb.model.version>1.0.14</dynamodb.model.version>
-    <errorprone.version>2.53.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <event.ruler.version>2.1.0</event.ruler.version>
+    <!-- The version of Quarkus, because the operator runs the classes of the crds module. -->
     <fabric8.version>7.6.1</fabric8.version>
-    <google.api.client.version>2.9.2</google.api.client.version>
-    <google.auth.version>1.58.0</google.auth.version>
-    <google.http.version>2.2.0</google.http.version>
-    <google.storage.version>v1-rev20261107-2.9.2</google.storage.version>
-    <guava.version>33.5.0-jre</guava.version>
+    <google.api.client.version>2.9.4</google.api.client.version>
+    <google.auth.version>1.61.0</google.auth.version>
+    <google.http.version>2.2.1</google.http.version>
+    <google.storage.version>v1-rev20261117-2.9.4</google.storage.version>
+    <guava.version>33.8.0-jre</guava.version>
     <cron.utils.version>9.2.1</cron.utils.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helm.java.version>0.0.21</helm.java.version>
-    <ion.version>1.12.1</ion.version>
-    <jackson.annotations.version>2.21</jackson.annotations.version>
-    <jackson.version>2.21.2</jackson.version>
+    <ion.version>1.12.3</ion.version>
+    <jackson.annotations.version>2.23</jackson.annotations.version>
+    <jackson.version>2.23.1</jackson.version>
     <jib.build.plan.version>0.4.0</jib.build.plan.version>
     <jib.version>0.28.1</jib.version>
     <jgrapht.version>1.5.3</jgrapht.version>
-    <record-builder.version>52</record-builder.version>
+    <record-builder.version>53</record-builder.version>
     <jmh.version>1.37</jmh.version>
     <jraft.version>1.4.1</jraft.version>
     <json.schema.validator.version>3.0.9</json.schema.validator.version>
-    <junit.version>5.14.3</junit.version>
-    <junit.platform.version>1.14.3</junit.platform.version>
+    <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
+    <!-- The version that the streams adapter is built for. -->
     <kcl.version>3.1.1</kcl.version>
     <lambda.core.version>1.4.0</lambda.core.version>
     <lambda.events.version>3.16.1</lambda.events.version>
     <lambda.runtime.client.version>2.10.1</lambda.runtime.client.version>
-    <logback.version>1.5.32</logback.version>
+    <logback.version>1.6.10</logback.version>
     <luaj.version>3.0.1</luaj.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <lucene.version>10.6.1</lucene.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- The version of the instrumentation below, which uses its internal classes. -->
-    <opentelemetry.version>1.66.0</opentelemetry.version>
-    <opentelemetry.aws.version>2.32.0-alpha</opentelemetry.aws.version>
+    <opentelemetry.version>1.67.0</opentelemetry.version>
+    <opentelemetry.aws.version>2.33.1-alpha</opentelemetry.aws.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
-    <opentelemetry.xray.version>1.60.0-alpha</opentelemetry.xray.version>
+    <opentelemetry.xray.version>1.61.0-alpha</opentelemetry.xray.version>
     <palantir.java.format.version>2.103.0</palantir.java.format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>0.16.0</prometheus.version>
-    <protobuf.version>3.25.5</protobuf.version>
+    <protobuf.version>3.25.9</protobuf.version>
+    <!-- These two must fit together. Upgrade them at the same time, with Fabric8. -->
     <quarkus.operator.sdk.version>7.7.3</quarkus.operator.sdk.version>
     <quarkus.version>3.34.1</quarkus.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <aws.sdk.version>2.57.8</aws.sdk.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <snakeyaml.engine.version>3.0.1</snakeyaml.engine.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <aws.sdk.version>2.59.7</aws.sdk.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <streams.adapter.version>2.0.1</streams.adapter.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
   </properties>
 
   <build>
@@ -134,23 +136,23 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <failOnWarning>true</failOnWarning>
@@ -164,7 +166,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- The serial collector and huge pages make the tests cheaper, as they do a storage node (storage-node/jvm.options). -->
             <argLine>-XX:+UseSerialGC -Xms512m -XX:+UseTransparentHugePages -Xlog:pagesize=error ${test.jvm.options} ${simulation.jvm.options} @{coverage.agent} ${argLine}</argLine>
@@ -187,7 +189,7 @@
         <plugin>
           <groupId>io.smallrye</groupId>
           <artifactId>jandex-maven-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.6.0</version>
         </plugin>
         <plugin>
           <groupId>org.antlr</groupId>
@@ -197,7 +199,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <!-- Records the metadata of each module's dependencies for the SBOMs of the images. -->
@@ -217,7 +219,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>toolchain</id>
@@ -303,7 +305,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -314,7 +316,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.3</version>
+            <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
@@ -347,7 +349,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
         </plugins>
       </build>
@@ -365,7 +367,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <palantirJavaFormat>

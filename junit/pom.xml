@@ -15,6 +15,9 @@
   <properties>
     <!-- The extension runs in the JVM of an application's tests. Only the server, a separate process, needs Java 25. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- Applications may use JUnit 5, so the extension is compiled and tested with it. -->
+    <junit.version>5.14.5</junit.version>
+    <junit.platform.version>1.14.5</junit.platform.version>
   </properties>
 
   <!-- Every dependency is provided or for tests, so that an application inherits none. -->

@@ -17,7 +17,14 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Before Quarkus' own, which is a major version ahead of the other modules. -->
+      <!-- These two precede the BOM of Quarkus, so that the operator has the same versions as the other modules. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -25,7 +32,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Before the operator SDK's: its pins (Fabric8, Jackson, Micrometer) win. -->
+      <!-- Before the operator SDK's: its pins (Fabric8, Micrometer) win. -->
       <dependency>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>

@@ -90,7 +90,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The versions of jraft-core (Disruptor, protobuf) and of Vert.x (Netty): one of each on the class path. -->
+    <!-- These must match jraft-core (Disruptor, and the major version of protobuf) and Vert.x (Netty). -->
     <dependency>
       <groupId>com.lmax</groupId>
       <artifactId>disruptor</artifactId>
@@ -454,7 +454,7 @@
     </dependency>
     <dependency>
       <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
+      <artifactId>aircompressor-v3</artifactId>
       <version>${aircompressor.version}</version>
     </dependency>
     <dependency>
@@ -609,7 +609,7 @@
           <!-- build/test-incrementally needs this and the next dependency. -->
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-console</artifactId>
-          <version>${junit.platform.version}</version>
+          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -639,13 +639,13 @@
         <dependency>
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-engine</artifactId>
-          <version>${junit.platform.version}</version>
+          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-launcher</artifactId>
-          <version>${junit.platform.version}</version>
+          <version>${junit.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.cyclonedx.model.Component;
 import org.cyclonedx.model.License;
 import org.cyclonedx.model.LicenseChoice;
+import org.cyclonedx.model.LicenseItem;
 
 /** Lists the licences of an archive's libraries, followed by the licence and notice files that their jars contain. */
 final class ThirdPartyNotices {
@@ -49,16 +50,17 @@ final class ThirdPartyNotices {
     }
 
     private static String licences(LicenseChoice choice) {
-        if (choice != null && choice.getExpression() != null) {
-            return choice.getExpression().getValue();
-        }
-        if (choice == null || choice.getLicenses() == null) {
+        if (choice == null || choice.getItems() == null || choice.getItems().isEmpty()) {
             return "Its POM declares no licence.";
         }
-        return choice.getLicenses().stream().map(ThirdPartyNotices::licence).collect(Collectors.joining("\n    "));
+        return choice.getItems().stream().map(ThirdPartyNotices::licence).collect(Collectors.joining("\n    "));
     }
 
-    private static String licence(License licence) {
+    private static String licence(LicenseItem item) {
+        if (item.getExpression() != null) {
+            return item.getExpression().getValue();
+        }
+        License licence = item.getLicense();
         return Stream.of(licence.getId(), licence.getName(), licence.getUrl())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(", "));

@@ -25,8 +25,10 @@ import java.util.TreeMap;
 final class CelRules {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    @SuppressWarnings("deprecation") // The newer runtime copies lists, which loses the positions in a KeyedList.
     private static final CelRuntime RUNTIME =
-            CelRuntimeFactory.standardCelRuntimeBuilder().build();
+            CelRuntimeFactory.legacyCelRuntimeBuilder().build();
 
     /** A schema node with its compiled rules and the nodes of its properties, items and values. */
     private record Node(List<CompiledRule> rules, Map<String, Node> properties, Items items, Node values) {}

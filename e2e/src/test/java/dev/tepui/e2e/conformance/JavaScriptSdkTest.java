@@ -72,7 +72,7 @@ class JavaScriptSdkTest {
     private void run(String... scripts) throws IOException {
         ExternalCommand.require("the AWS SDK for JavaScript", JavaScript.isInstalled());
         JavaScript.script("tables.mjs");
-        List<String> arguments = new ArrayList<>(List.of("--test"));
+        List<String> arguments = new ArrayList<>(List.of("--test", "--test-reporter=tap"));
         for (String script : scripts) {
             JavaScript.script(script);
             arguments.add(script);

@@ -48,7 +48,7 @@ final class SharedEndpoint implements ParameterResolver {
     public Endpoint resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(Running.class, unused -> start(), Running.class)
+                .computeIfAbsent(Running.class, unused -> start(), Running.class)
                 .endpoint();
     }
 

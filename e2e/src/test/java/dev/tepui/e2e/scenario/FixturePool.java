@@ -24,7 +24,7 @@ final class FixturePool<T extends AutoCloseable> {
      * closed, because its state is unknown. Otherwise the next test gets it, and the end of the run closes it.
      */
     T lease(ExtensionContext test) {
-        test.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(this, pool -> (AutoCloseable) this::closeIdle);
+        test.getRoot().getStore(NAMESPACE).computeIfAbsent(this, pool -> (AutoCloseable) this::closeIdle);
         T fixture = take();
         AutoCloseable release =
                 () -> release(fixture, test.getExecutionException().isEmpty());

@@ -50,7 +50,7 @@ final class SharedRealCluster implements ParameterResolver, TestExecutionExcepti
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Attempt attempt = context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(Attempt.class, unused -> Attempt.start(), Attempt.class);
+                .computeIfAbsent(Attempt.class, unused -> Attempt.start(), Attempt.class);
         Prerequisites.orSkip(() -> {
             if (attempt.refusal != null) {
                 throw attempt.refusal;

@@ -5,9 +5,9 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Digests;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdCompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.util.Arrays;
 
 /**
@@ -28,7 +28,7 @@ final class FileCodec {
     private FileCodec() {}
 
     static byte[] encode(String name, BinaryWriter content) {
-        ZstdCompressor compressor = new ZstdCompressor();
+        ZstdJavaCompressor compressor = new ZstdJavaCompressor();
         byte[] header = new BinaryWriter(name.length() + 16)
                 .putByte(VERSION)
                 .putString(name)
@@ -73,7 +73,7 @@ final class FileCodec {
             }
             byte[] content = new byte[(int) length];
             int start = in.position();
-            int got = new ZstdDecompressor().decompress(object, start, in.remaining(), content, 0, content.length);
+            int got = new ZstdJavaDecompressor().decompress(object, start, in.remaining(), content, 0, content.length);
             if (got != length) {
                 throw new EncodingException("it holds " + got + " bytes instead of " + length);
             }

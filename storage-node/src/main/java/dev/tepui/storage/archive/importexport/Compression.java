@@ -1,8 +1,8 @@
 package dev.tepui.storage.archive.importexport;
 
 import dev.tepui.storage.model.encoding.GzipInput;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdJavaInputStream;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public enum Compression {
         return switch (this) {
             case NONE -> in;
             case GZIP -> new GzipInput(in, BUFFER_BYTES);
-            case ZSTD -> new ZstdErrorStream(new ZstdInputStream(new ZstdFrames(in)));
+            case ZSTD -> new ZstdErrorStream(new ZstdJavaInputStream(new ZstdFrames(in)));
         };
     }
 

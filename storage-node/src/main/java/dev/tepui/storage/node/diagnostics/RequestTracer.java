@@ -44,19 +44,8 @@ public final class RequestTracer implements Consumer<CompletedRequest>, AutoClos
     private static final List<TextMapPropagator> PROPAGATORS =
             List.of(AwsXrayPropagator.getInstance(), W3CTraceContextPropagator.getInstance());
 
-    private static final TextMapGetter<CompletedRequest> HEADERS = new TextMapGetter<>() {
-        @Override
-        public Iterable<String> keys(CompletedRequest request) {
-            return PROPAGATORS.stream()
-                    .flatMap(propagator -> propagator.fields().stream())
-                    .toList();
-        }
-
-        @Override
-        public String get(CompletedRequest request, String name) {
-            return request.headers().apply(name);
-        }
-    };
+    private static final TextMapGetter<CompletedRequest> HEADERS =
+            (request, name) -> request.headers().apply(name);
 
     static {
         SDK_LOG.setUseParentHandlers(false);

@@ -8,9 +8,9 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdCompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.util.Arrays;
 
 /**
@@ -41,7 +41,7 @@ final class ItemBatchCodec {
 
     static byte[] encode(ItemBatch batch) {
         BinaryWriter content = content(batch);
-        ZstdCompressor compressor = new ZstdCompressor();
+        ZstdJavaCompressor compressor = new ZstdJavaCompressor();
         byte[] header =
                 new BinaryWriter(6).putByte(VERSION).putVarint(content.size()).toByteArray();
         int room = compressor.maxCompressedLength(content.size());
@@ -78,8 +78,8 @@ final class ItemBatchCodec {
         }
         byte[] content = new byte[(int) length];
         try {
-            int got =
-                    new ZstdDecompressor().decompress(bytes, in.position(), in.remaining(), content, 0, content.length);
+            int got = new ZstdJavaDecompressor()
+                    .decompress(bytes, in.position(), in.remaining(), content, 0, content.length);
             if (got != length) {
                 throw new EncodingException("the item batch has " + got + " bytes instead of " + length);
             }

@@ -135,6 +135,7 @@ class ThrottlingErrorsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "PutItem | 'TableName':'orders','Item':{'id':{'S':'b'},'state':{'S':'new'},'v':{'S':'$'}}",
                 "UpdateItem | 'TableName':'orders','Key':{'id':{'S':'a'}},'UpdateExpression':'REMOVE v'",

@@ -3,7 +3,7 @@ package dev.tepui.storage.archive.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.airlift.compress.zstd.ZstdOutputStream;
+import io.airlift.compress.v3.zstd.ZstdJavaOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class CompressedFilesTest {
         try (OutputStream out = switch (compression) {
             case NONE -> file;
             case GZIP -> new GZIPOutputStream(file);
-            case ZSTD -> new ZstdOutputStream(file);
+            case ZSTD -> new ZstdJavaOutputStream(file);
         }) {
             out.write(TEXT.getBytes(StandardCharsets.UTF_8));
         }

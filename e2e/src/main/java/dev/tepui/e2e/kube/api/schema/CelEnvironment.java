@@ -62,18 +62,19 @@ final class CelEnvironment {
         });
     }
 
+    @SuppressWarnings("deprecation") // The newer runtime copies lists, which loses the positions in a KeyedList.
     private static Cel environment(CelType oldSelf) {
         List<CelFunctionDecl> declarations = new ArrayList<>();
         List<CelFunctionBinding> bindings = new ArrayList<>();
         quantities(declarations, bindings);
         regularExpressions(declarations, bindings);
-        return CelFactory.standardCelBuilder()
+        return CelFactory.legacyCelBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
                 .addVar("self", SimpleType.DYN)
                 .addVar("oldSelf", oldSelf)
-                .addCompilerLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets(OPTIONS))
-                .addRuntimeLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets(OPTIONS))
+                .addCompilerLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets())
+                .addRuntimeLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets())
                 .addFunctionDeclarations(declarations)
                 .addFunctionBindings(bindings)
                 .build();

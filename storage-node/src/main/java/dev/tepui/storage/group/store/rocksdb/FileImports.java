@@ -199,9 +199,8 @@ final class FileImports {
 
     private void ingest(Family family, List<String> own) throws RocksDBException {
         try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
+            // The file may be a hard link to the original. That is safe, because RocksDB never writes into it.
             options.setMoveFiles(true);
-            // The file may be shared with the original by a hard link: nothing may be written into it.
-            options.setWriteGlobalSeqno(false);
             database.ingestExternalFile(families.get(family), own, options);
         }
     }
