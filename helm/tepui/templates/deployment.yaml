@@ -101,10 +101,8 @@ spec:
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: {{ . | quote }}
             {{- end }}
-            {{- if not (kindIs "invalid" .Values.undoPeriod) }}
             - name: TEPUI_UNDO_PERIOD
-              value: {{ .Values.undoPeriod | quote }}
-            {{- end }}
+              value: {{ kindIs "invalid" .Values.undoPeriod | ternary "7d" .Values.undoPeriod | quote }}
             - name: TEPUI_PROVISIONING_URL
               value: {{ include "tepui.url" . | quote }}
             - name: TEPUI_PROVISIONING_TLS_URL

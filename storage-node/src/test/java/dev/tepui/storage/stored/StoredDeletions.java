@@ -12,15 +12,16 @@ import java.util.List;
 final class StoredDeletions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final JsonObject ITEM = StoredContent.json("{'id': {'S': 'still here'}}");
+    private static final String DEFINITION = """
+            {'BillingMode': 'PAY_PER_REQUEST', 'KeySchema': [{'AttributeName': 'id', 'KeyType': 'HASH'}],
+             'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'}],
+             'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'KEYS_ONLY'}}""";
 
     private StoredDeletions() {}
 
     static void write(Client client) {
         for (String name : List.of("kept", "dropped")) {
-            client.order("CreateTable", StoredContent.json("""
-                    {'BillingMode': 'PAY_PER_REQUEST', 'KeySchema': [{'AttributeName': 'id', 'KeyType': 'HASH'}],
-                     'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'}],
-                     'StreamSpecification': {'StreamEnabled': true, 'StreamViewType': 'KEYS_ONLY'}}""").put("TableName", name));
+            client.order("CreateTable", StoredContent.json(DEFINITION).put("TableName", name));
             await().atMost(PATIENCE)
                     .until(() ->
                             client.ask("PutItem", table(name).put("Item", ITEM)).isEmpty());
