@@ -1,6 +1,7 @@
 package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.process.ExternalCommand;
 import dev.tepui.e2e.project.ManualCommands;
@@ -24,28 +25,41 @@ class QuickstartTest {
 
     @Slow
     @KubernetesTest
-    void shouldInstallQueryAndCleanUp(RealCluster cluster) {
+    void shouldInstallQueryAndCleanUpTwice(RealCluster cluster) {
         ExternalCommand.require("the AWS CLI", ExternalCommand.isInstalled("aws"));
         cluster.run(UNINSTALL);
         try {
-            cluster.run(commands("Install the operator"));
-            assertThat(cluster.run(commands("Create a table"))).contains("pod/default-a-0");
-
-            String session = String.join(
-                    "\n",
-                    SHELL_SETUP,
-                    commands("Connect to the pool"),
-                    AWAIT_FORWARDING,
-                    commands("Write and query an item"),
-                    commands("Clean up"));
-            assertThat(cluster.run(withFreeLocalPort(session)))
-                    .contains("Forwarding from", "\"2026-0001\"", "\"Count\": 1", "uninstalled");
+            String first = followTutorial(cluster);
+            assertThat(followTutorial(cluster).split(" ")).doesNotContain(first.split(" "));
         } finally {
             // Other tests need the operator.
             cluster.run(UNINSTALL);
             ManualCommands.of(INSTALL_PAGE, "Install").forEach(cluster::run);
             cluster.run("kubectl delete namespace quickstart --ignore-not-found");
         }
+    }
+
+    /** Returns the names of the volumes. */
+    private static String followTutorial(RealCluster cluster) {
+        RealPool pool = new RealPool(cluster, "quickstart");
+        cluster.run(commands("Install the operator"));
+        assertThat(cluster.run(commands("Create a table"))).contains("pod/default-a-0");
+        String volumes = pool.all("pvc", "spec.volumeName");
+
+        String session = String.join(
+                "\n",
+                SHELL_SETUP,
+                commands("Connect to the pool"),
+                AWAIT_FORWARDING,
+                commands("Write and query an item"),
+                commands("Clean up"));
+        assertThat(cluster.run(withFreeLocalPort(session)))
+                .contains("Forwarding from", "\"2026-0001\"", "\"Count\": 1", "uninstalled");
+
+        // This cluster has no provisioner, so it reports the deletions that it attempts as failed.
+        await().atMost(RealPool.PATIENCE)
+                .until(() -> pool.all("pv " + volumes, "status.phase"), "Failed Failed Failed"::equals);
+        return volumes;
     }
 
     private static String commands(String heading) {

@@ -46,6 +46,9 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * {@code make test-one} builds the images first.
  */
 final class RealCluster implements AutoCloseable {
+    /** The address at which pods reach the tests, unless the cluster has only IPv6. */
+    static final String HOST = "10.111.0.254";
+
     /** Three times as long as it usually takes. */
     private static final Duration START = Duration.ofSeconds(150);
     /** Only one cluster can run at a time, and another build may be using it. */

@@ -64,15 +64,25 @@ final class RealDeployment {
 
     /** @param beforeManifests runs in the new namespace */
     DynamoDbClient deploy(Runnable beforeManifests) throws IOException {
-        volumes.add(namespace + "-" + volumes.size());
-        Files.writeString(
-                manifests().resolve("objects.yaml"),
-                OBJECT_STORE.formatted(volumes.getLast(), directory.resolve("bucket")));
+        Files.writeString(manifests().resolve("objects.yaml"), newObjectStore());
         List<String> commands = ManualCommands.of("docs/total-loss.md", "Recovery");
         run(commands.getFirst());
         beforeManifests.run();
         commands.stream().skip(1).forEach(this::run);
         return cluster.dynamoDb(namespace);
+    }
+
+    /** The manifests of the PVC {@code objects} and of a new volume for it. */
+    String newObjectStore() {
+        volumes.add(namespace + "-" + volumes.size());
+        return OBJECT_STORE.formatted(volumes.getLast(), directory.resolve("bucket"));
+    }
+
+    /** Deletes the namespace and the volumes of its members, which the operator would otherwise reattach. */
+    void lose() {
+        String poolId = new RealPool(cluster, namespace).status("poolID");
+        cluster.deleteNamespace(namespace);
+        cluster.run("kubectl delete persistentvolumes --selector tepui.dev/pool-id=" + poolId);
     }
 
     /** Runs a command of the manual, which names the namespace {@code shop} and the directory {@code manifests/}. */

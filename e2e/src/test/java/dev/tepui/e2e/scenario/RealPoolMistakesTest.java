@@ -123,7 +123,7 @@ class RealPoolMistakesTest {
 
     @Slow
     @KubernetesTest
-    void shouldReattachTheLastVolumesOfADeletedNamespace(RealCluster cluster, @TempDir Path scratch)
+    void shouldReattachTheLastVolumesOfADeletedNamespaceAndOfDeletedClaims(RealCluster cluster, @TempDir Path scratch)
             throws InterruptedException {
         RealPool pool = RealPool.start(cluster, ZONES);
         KubectlPlugin plugin = pool.plugin(scratch);
@@ -135,10 +135,15 @@ class RealPoolMistakesTest {
 
         cluster.run("kubectl create namespace " + pool.namespace());
         pool.reapply(RealPool.manifest(ZONES));
+        pool.awaitSettled();
+        assertThat(plugin.run("reattach --dry-run").text()).containsPattern("(?s)(Superseded.*){4}");
+
+        pool.kubectl("delete pvc --all --wait=false");
+        pool.kubectl("delete pods --all");
         pool.awaitMessage("kubectl tepui reattach");
-        assertThat(plugin.run("reattach").text())
-                .contains("Reattached 3 volumes")
-                .containsPattern("(?s)(Superseded.*){4}");
+        cluster.run(plugin.shell("kubectl tepui reattach -n " + pool.namespace() + " 2>&1 | tail -1")
+                .text());
+        pool.awaitSettled();
 
         assertThat(pool.all("pvc", "spec.volumeName").split(" ")).containsExactlyElementsOf(volumes);
         pool.assertRecovered(ledger);

@@ -1,6 +1,7 @@
 package dev.tepui.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.tepui.e2e.application.JavaScript;
 import dev.tepui.e2e.client.DynamoDbClients;
@@ -79,6 +80,14 @@ class RealSharedPoolTest {
             }
 
             cluster.deleteNamespace(platform.namespace());
+            platform.deploy().close();
+            await("the tenants have their tables on the kept volumes")
+                    .atMost(RealPool.PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(TEAMS.stream().map(team -> contents(team, platform)))
+                            .isEqualTo(before));
+
+            platform.lose();
             TEAMS.forEach(cluster::deleteNamespace);
             platform.deploy().close();
             TEAMS.forEach(this::join);

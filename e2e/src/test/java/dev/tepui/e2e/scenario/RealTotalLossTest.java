@@ -26,7 +26,7 @@ class RealTotalLossTest {
 
         try (DynamoDbClient client = shop.deploy()) {
             drill.prepare(client);
-            drill.writeAndLose(client, () -> cluster.deleteNamespace(shop.namespace()));
+            drill.writeAndLose(client, shop::lose);
         }
         try (DynamoDbClient client = shop.deploy()) {
             drill.assertOrdersRecovered(client);
@@ -46,9 +46,7 @@ class RealTotalLossTest {
         TotalLossDrill drill = new TotalLossDrill();
         try (DynamoDbClient client = shop.deploy()) {
             drill.prepare(client);
-            String poolId = pool.status("poolID");
-            drill.writeAndLose(client, () -> cluster.deleteNamespace(shop.namespace()));
-            cluster.run("kubectl delete persistentvolumes --selector tepui.dev/pool-id=" + poolId);
+            drill.writeAndLose(client, shop::lose);
         }
 
         try (DynamoDbClient client = shop.deploy(() -> applyTablesAndWriteToCarts(pool))) {
