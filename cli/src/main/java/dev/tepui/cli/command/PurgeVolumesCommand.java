@@ -34,7 +34,7 @@ final class PurgeVolumesCommand extends ClusterCommand {
         if (kept.volumes().isEmpty()) {
             throw new CommandException(
                     "No volume of the pool " + name + " is kept for the namespace " + cluster.namespace()
-                            + ". A volume can be purged after its PVC was deleted. List what is kept with: kubectl tepui kept");
+                            + ". Its PVCs must be deleted first. List what is kept with: kubectl tepui kept");
         }
         if (!confirmed) {
             terminal.note(kept.text());

@@ -92,7 +92,8 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
                 .flatMap(volume -> claimOf(volume).stream())
                 .toList();
         if (!empty.isEmpty()) {
-            return "The members get them when you delete their new PVCs, from which they have never served:\n  kubectl delete --namespace "
+            return "The members get them when you delete their new PVCs, from which they have never served:\n"
+                    + "  kubectl delete --namespace "
                     + empty.getFirst().getMetadata().getNamespace()
                     + empty.stream()
                             .map(claim -> " pvc/" + Names.of(claim) + " pod/" + VolumeLabels.podOf(claim))
