@@ -53,7 +53,8 @@ final class DeclaredTable {
     /** Requests the deletion that can be undone, and returns the status code. */
     int requestKeeping() {
         String request = """
-                {"kind": "TABLE", "target": "%1$s", "resource": "%1$s", "seconds": 3600}
+                {"kind": "TABLE", "target": "%1$s", "resource": "%1$s", "seconds": 3600,
+                 "discardUnreplicatedWrites": false}
                 """.formatted(name);
         return pool.admin(0, "POST", "/v1/kept", request).statusCode();
     }
