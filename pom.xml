@@ -114,7 +114,8 @@
     <palantir.java.format.version>2.103.0</palantir.java.format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>0.16.0</prometheus.version>
-    <protobuf.version>3.25.9</protobuf.version>
+    <!-- Later versions reject JRaft's generated classes, or print a long warning for each at every start. -->
+    <protobuf.version>3.25.5</protobuf.version>
     <!-- These two must fit together. Upgrade them at the same time, with Fabric8. -->
     <quarkus.operator.sdk.version>7.7.3</quarkus.operator.sdk.version>
     <quarkus.version>3.34.1</quarkus.version>
