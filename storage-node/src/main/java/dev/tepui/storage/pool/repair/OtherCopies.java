@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.repair;
 
+import java.util.TreeSet;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.DamageException;
@@ -37,6 +38,9 @@ final class OtherCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OtherCopies.class);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
+    /** Within this time, a replica is read once for all groups that shrink to its member, and not once for each. */
+    private static final long RECENT_MILLIS = Duration.ofHours(6).toMillis();
+
     record Parts(
             Supplier<Placement> placement,
             Member self,
@@ -59,6 +63,11 @@ final class OtherCopies implements AutoCloseable {
 
     /** The member that has read all of its replica, by group. */
     private final Map<Integer, Member> verified = new ConcurrentHashMap<>();
+
+    private record Copy(int group, Member member) {}
+
+    /** When {@link #verifyLast} had a replica read for the sake of another group. */
+    private final Map<Copy, Long> readAtMillis = new ConcurrentHashMap<>();
 
     OtherCopies(Parts parts, Supplier<MemberHealth> own) {
         this.own = own;
@@ -130,15 +139,35 @@ final class OtherCopies implements AutoCloseable {
                 .thenCompose(checked -> poll());
     }
 
-    /** Completes with whether the member that will have the last replica of a group has read it without an error. */
+    /**
+     * Completes with whether the member that will have the last replica of a group has read it without an error. The
+     * member reads its other replicas first: they share files with this one, and a repair discards a whole file.
+     */
     CompletionStage<Boolean> verifyLast(int group, Member member) {
-        Supplier<CompletionStage<Boolean>> isIntact =
+        Supplier<CompletionStage<Set<Integer>>> intact =
                 () -> (member.equals(parts.self()) ? CompletableFuture.completedFuture(own.get()) : poll(member))
-                        .thenApply(health -> health.intact().contains(group));
-        return isIntact.get()
-                .thenCompose(before -> before
-                        ? requestCheck(group, member).thenCompose(read -> isIntact.get())
-                        : CompletableFuture.completedFuture(false));
+                        .thenApply(MemberHealth::intact);
+        return intact.get().thenCompose(before -> {
+            if (!before.contains(group)) {
+                return CompletableFuture.completedFuture(false);
+            }
+            CompletionStage<?> read = CompletableFuture.completedFuture(null);
+            for (int other : new TreeSet<>(before)) {
+                read = other == group ? read : read.thenCompose(_ -> checkUnlessRecent(new Copy(other, member)));
+            }
+            return read.thenCompose(_ -> requestCheck(group, member))
+                    .thenCompose(_ -> intact.get())
+                    .thenApply(after -> after.contains(group));
+        });
+    }
+
+    private CompletionStage<Void> checkUnlessRecent(Copy copy) {
+        long now = parts.scheduler().nowMillis();
+        readAtMillis.values().removeIf(at -> now - at > RECENT_MILLIS);
+        return readAtMillis.containsKey(copy)
+                ? CompletableFuture.completedFuture(null)
+                : requestCheck(copy.group(), copy.member())
+                        .thenRun(() -> readAtMillis.put(copy, parts.scheduler().nowMillis()));
     }
 
     private CompletionStage<byte[]> requestCheck(int group, Member member) {
