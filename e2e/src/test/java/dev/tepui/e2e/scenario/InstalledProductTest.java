@@ -28,6 +28,9 @@ class InstalledProductTest {
             String volumes = pool.all("pvc --selector tepui.dev/pool", "spec.volumeName");
             // The volumes of most storage classes have this policy.
             pool.kubectl("patch pv " + volumes + " -p 'spec: {persistentVolumeReclaimPolicy: Delete}'");
+            // Pools of version 15 gave their StatefulSets this one.
+            pool.kubectl("patch statefulset default-a default-b default-c"
+                    + " -p 'spec: {persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}'");
             try (DynamoDbClient client = cluster.dynamoDb(pool.namespace());
                     Ledger ledger = new Ledger(client, "orders")) {
                 ledger.awaitMore(WRITES);
