@@ -59,7 +59,7 @@ class MissingArchiveFileTest {
             cluster.apply(restore(restored, name, damaged));
             await().atMost(SOON)
                     .untilAsserted(
-                            () -> assertThat(ready(cluster.table(restored))).contains("False", "are missing"));
+                            () -> assertThat(ready(cluster.table(restored))).contains("False", "missing objects"));
             ExportDescription repaired = await("an export after the new full copy")
                     .atMost(SOON)
                     .pollInterval(Duration.ofSeconds(1))

@@ -42,6 +42,10 @@ final class ModelChecks {
 
     Instant lastFault = Instant.EPOCH;
     private final ModelCluster cluster;
+
+    /** The volumes whose copies the operator has deleted with the user's confirmation. */
+    private final Set<String> confirmed = new HashSet<>();
+
     private int mislabelledTicks;
 
     ModelChecks(ModelCluster cluster) {
@@ -97,13 +101,14 @@ final class ModelChecks {
             require(
                     !ModelCluster.MISTYPED_CLASS.equals(className),
                     "the copy on " + pod + " was deleted for a class that does not exist");
+            confirmed.add(volume);
         }
     }
 
-    /** Checks that those of the volumes that still hold a replica exist. */
+    /** Checks that those of the volumes that still hold a replica exist, unless the user has confirmed their deletion. */
     void requireVolumes(Set<String> names) {
         names.stream()
-                .filter(cluster.members::holdsReplica)
+                .filter(name -> cluster.members.holdsReplica(name) && !confirmed.contains(name))
                 .forEach(name ->
                         require(cluster.volumes.volumes.containsKey(name), name + " was deleted with a replica"));
     }
