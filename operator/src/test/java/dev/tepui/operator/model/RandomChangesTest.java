@@ -46,6 +46,16 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldReturnNoReplicaToAClaimWhoseDeletionTheCacheLacks() {
+        assertThatCode(new RandomUser(91_002_342)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldReplaceAVolumeInPlaceDuringAnAccidentIfThatIsConfirmed() {
+        assertThatCode(new RandomUser(91_002_045)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldReleaseNoPodWhenTheOnlyUpdatedOnesAreRemoved() {
         assertThatCode(new RandomUser(838_147_657)::run).doesNotThrowAnyException();
     }

@@ -5,6 +5,8 @@ import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
@@ -112,10 +114,18 @@ final class MemberMovePlanner {
                     && change.statefulSet(PoolShape.STAND_IN).stream().allMatch(change.volumes()::providesClass);
         }
         boolean isDiscarding = placement.change() == null
-                && change.claim(member)
-                        .filter(PersistentVolumeClaim::isMarkedForDeletion)
-                        .isPresent();
+                && change.claim(member).filter(this::mayBeDeleted).isPresent();
         return change.isOutdated(member) || isDiscarding;
+    }
+
+    /** The status records the step before the operator deletes a used PVC, whereas the cache may show that late. */
+    private boolean mayBeDeleted(PersistentVolumeClaim claim) {
+        boolean isUsed = VolumeLabels.hasState(claim, State.InUse) || VolumeLabels.hasState(claim, State.Superseded);
+        return claim.isMarkedForDeletion()
+                || isUsed
+                        && PoolShape.recorded(pool)
+                                .filter(state -> state.phase() == Phase.ReplacingVolume)
+                                .isPresent();
     }
 
     /** Members that have left the placement still forward requests, so they run until the others serve clients. */

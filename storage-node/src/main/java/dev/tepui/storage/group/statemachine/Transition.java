@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.statemachine.retry.ClientRequests;
 import dev.tepui.storage.group.statemachine.retry.Fences;
 import dev.tepui.storage.group.statemachine.retry.RequestHistory;
@@ -80,7 +81,7 @@ final class Transition {
                 && clients.reachesClient(reply)
                 && !(reply instanceof Reply.Rejected && request.attempt().retriesRejection())) {
             clients.remember(step, request, reply);
-        } else if (isWorthKeeping(request.command(), reply)) {
+        } else if (isWorthKeeping(request.command(), reply) || mayApplyLater(request.command(), before)) {
             history.remember(writes, request, reply, index);
         }
         return new Applied(writes, reply);
@@ -114,6 +115,13 @@ final class Transition {
         return new Reply.Rejected(
                 Reply.Rejected.Kind.VALIDATION,
                 "group " + shard.group() + " does not own " + command.getClass().getSimpleName());
+    }
+
+    /** A delayed copy of a write that a deleted table has rejected must not take effect after an undo. */
+    private boolean mayApplyLater(Command command, PointView before) {
+        return command instanceof Command.OfItem item
+                && TableStatistics.of(before, shard.group(), item.write().key().table()).access()
+                        == TableStatistics.Access.SUSPENDED;
     }
 
     /**

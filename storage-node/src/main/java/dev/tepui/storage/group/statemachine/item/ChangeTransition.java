@@ -141,12 +141,12 @@ public record ChangeTransition(Shard shard, int group, Position begin, GroupTime
     public Reply reopen(Command.ReopenTable command, ApplyContext step) {
         for (int number = command.table(); number < command.table() + command.numbers(); number++) {
             TableStatistics statistics = TableStatistics.of(step.before(), group, number);
-            if (statistics.access() == TableStatistics.Access.SEALED) {
+            if (!statistics.isOpen() && !statistics.lacksItems()) {
                 step.writes()
                         .put(
                                 Family.STATISTICS,
                                 StoreLayout.statistics(group, number),
-                                statistics.unsealed().encode());
+                                statistics.with(TableStatistics.Access.OPEN).encode());
             }
         }
         return change(step, command.table(), captures -> captures.withoutClosed(command.captures()));

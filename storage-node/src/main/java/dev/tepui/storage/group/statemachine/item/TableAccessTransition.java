@@ -12,10 +12,14 @@ import java.util.List;
 /** Applies the commands that seal and drop a whole table in one group. */
 public record TableAccessTransition(Shard shard, ChangeTransition changes, ExpiryTransition expiries) {
     public Reply seal(Command.SealTable seal, ApplyContext step) {
-        for (int number = seal.table(); number < seal.table() + seal.numbers(); number++) {
+        return close(seal.table(), seal.numbers(), TableStatistics.Access.SEALED, step);
+    }
+
+    private Reply close(int table, int numbers, TableStatistics.Access access, ApplyContext step) {
+        for (int number = table; number < table + numbers; number++) {
             TableStatistics statistics = TableStatistics.of(step.before(), shard.group(), number);
             if (statistics.isOpen()) {
-                save(number, statistics.sealed(), step);
+                save(number, statistics.with(access), step);
             }
         }
         return new Reply.Done();
@@ -27,7 +31,7 @@ public record TableAccessTransition(Shard shard, ChangeTransition changes, Expir
         }
         return set.isOpen()
                 ? changes.reopen(new Command.ReopenTable(set.table(), set.numbers(), List.of()), step)
-                : seal(new Command.SealTable(set.table(), set.numbers()), step);
+                : close(set.table(), set.numbers(), TableStatistics.Access.SUSPENDED, step);
     }
 
     public Reply drop(Command.DropTable drop, ApplyContext step) {

@@ -57,7 +57,9 @@ public record TableStatistics(
         /** A restore in place has replaced the items: only archiving reads them. From pool version 10. */
         SEALED(2),
         /** The items are dropped, but the change log can be read. */
-        EMPTIED(3);
+        EMPTIED(3),
+        /** As {@link #SEALED}, for a deleted table, which may be opened again. From pool version 16. */
+        SUSPENDED(4);
 
         static final CodeTable<Access> CODES = CodeTable.of(Access.class, access -> access.code);
 
@@ -155,12 +157,8 @@ public record TableStatistics(
         return new TableStatistics(access, split, items, bytes, images, expiresBy, stamping, gateOrNull);
     }
 
-    public TableStatistics unsealed() {
-        return new TableStatistics(Access.OPEN, split, items, bytes, images, expiresBy, stamping, gate);
-    }
-
-    public TableStatistics sealed() {
-        return new TableStatistics(Access.SEALED, split, items, bytes, images, expiresBy, stamping, gate);
+    public TableStatistics with(Access changed) {
+        return new TableStatistics(changed, split, items, bytes, images, expiresBy, stamping, gate);
     }
 
     public TableStatistics plus(long moreItems, long moreBytes) {

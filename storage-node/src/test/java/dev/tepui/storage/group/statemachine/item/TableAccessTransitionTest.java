@@ -1,0 +1,46 @@
+package dev.tepui.storage.group.statemachine.item;
+
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.group.statemachine.GroupStateMachine;
+import java.util.UUID;
+import java.util.List;
+import dev.tepui.storage.group.statemachine.Machines;
+import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.command.Request;
+import dev.tepui.storage.group.statemachine.state.Shard;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+class TableAccessTransitionTest {
+    private static final Command PUT = Machines.put(Machines.key(1, 0, 7), Machines.item(10));
+
+    private final Machines group = new Machines(new GroupStateMachine(new Shard(0, 0, 0xFFFF), new MemoryStore()));
+
+    @Test
+    void shouldRejectADelayedCopyOfARejectedWriteAfterAnUndo() {
+        Request write = new Request(UUID.randomUUID(), 0, 1, PUT);
+        setAccess(1, false);
+        assertThat(group.apply(write)).isEqualTo(new Reply.NoSuchTable());
+
+        setAccess(2, true);
+
+        assertThat(group.apply(write)).isEqualTo(new Reply.NoSuchTable());
+        assertThat(group.apply(PUT)).isEqualTo(Machines.created(10));
+    }
+
+    @Test
+    void shouldIgnoreADelayedSealOrOpening() {
+        setAccess(2, true);
+        setAccess(1, false);
+        assertThat(group.apply(PUT)).isEqualTo(Machines.created(10));
+
+        setAccess(3, false);
+        setAccess(2, true);
+        assertThat(group.apply(PUT)).isEqualTo(new Reply.NoSuchTable());
+    }
+
+    private void setAccess(long version, boolean isOpen) {
+        group.apply(new Command.CaptureTable(1, version, List.of()));
+        group.apply(new Command.SetTableAccess(1, 1, version, isOpen));
+    }
+}
