@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * @param crashing whether its process has crashed, as it does on a poison entry, and has not been ready since
  * @param trouble a sentence that explains why it does not serve; empty if it may just be starting
  * @param node the name of its node; null until it is scheduled
- * @param created when it was created; null if that is unknown
+ * @param adopted when it was created, or when it got its present owner; null if that is unknown
  * @param deadline the end of its grace period; null unless it is being deleted
  */
 public record MemberPod(
@@ -34,7 +36,7 @@ public record MemberPod(
         boolean crashing,
         Optional<String> trouble,
         String node,
-        Instant created,
+        Instant adopted,
         Instant deadline) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
@@ -67,8 +69,20 @@ public record MemberPod(
                 containers.stream().anyMatch(MemberPod::isCrashing),
                 PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
-                parse(pod.getMetadata().getCreationTimestamp()),
+                adoptionOf(pod),
                 parse(pod.getMetadata().getDeletionTimestamp()));
+    }
+
+    /** The API server records the time of the last change by each manager of the owner references. */
+    private static Instant adoptionOf(Pod pod) {
+        return pod.getMetadata().getManagedFields().stream()
+                .filter(entry -> entry.getFieldsV1() != null && entry.getTime() != null)
+                .filter(entry ->
+                        entry.getFieldsV1().getAdditionalProperties().get("f:metadata") instanceof Map<?, ?> fields
+                                && fields.containsKey("f:ownerReferences"))
+                .map(entry -> Instant.parse(entry.getTime()))
+                .max(Comparator.naturalOrder())
+                .orElse(parse(pod.getMetadata().getCreationTimestamp()));
     }
 
     private static Instant parse(String timeOrNull) {

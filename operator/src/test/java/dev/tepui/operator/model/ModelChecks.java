@@ -105,7 +105,9 @@ final class ModelChecks {
         }
     }
 
-    /** Checks that those of the volumes that still hold a replica exist, unless the user has confirmed their deletion. */
+    /**
+     * Checks that those of the volumes that still hold a replica exist, unless the user has confirmed their deletion.
+     */
     void requireVolumes(Set<String> names) {
         names.stream()
                 .filter(name -> cluster.members.holdsReplica(name) && !confirmed.contains(name))

@@ -9,10 +9,11 @@ final class ModelPod {
     final String name;
     final String zone;
     final String revision;
-    final Instant createdAt;
 
     /** The UID of its StatefulSet; null while it is orphaned. */
     String owner;
+
+    Instant adoptedAt;
 
     /** When the garbage collector learns of that owner. */
     Instant ownerKnownAt;
@@ -30,8 +31,7 @@ final class ModelPod {
 
     boolean isReady;
 
-    ModelPod(String name, String zone, String revision, Instant createdAt) {
-        this.createdAt = createdAt;
+    ModelPod(String name, String zone, String revision) {
         this.name = name;
         this.zone = zone;
         this.revision = revision;
@@ -59,7 +59,7 @@ final class ModelPod {
                 false,
                 Optional.ofNullable(unschedulable).map(reason -> name + " cannot be scheduled: " + reason + "."),
                 volume == null ? null : "node-" + zone,
-                createdAt,
+                adoptedAt,
                 deletedAt == null ? null : deletedAt.plusSeconds(60));
     }
 }

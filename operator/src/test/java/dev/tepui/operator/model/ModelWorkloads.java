@@ -213,13 +213,14 @@ final class ModelWorkloads {
         }
         if (pod == null && !volumes.claims.get("data-" + name).isMarkedForDeletion()) {
             String zone = set.getSpec().getTemplate().getSpec().getNodeName();
-            pods.put(name, new ModelPod(name, zone, revision, cluster.now()));
+            pods.put(name, new ModelPod(name, zone, revision));
             adopt(pods.get(name), set);
         }
     }
 
     private void adopt(ModelPod pod, StatefulSet set) {
         pod.owner = set.getMetadata().getUid();
+        pod.adoptedAt = cluster.now();
         pod.ownerKnownAt = cluster.now().plus(ModelCluster.TICK.multipliedBy(cluster.random.nextInt(3)));
     }
 

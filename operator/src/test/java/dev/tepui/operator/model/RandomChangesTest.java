@@ -56,6 +56,16 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldKeepAStatefulSetThatHasAdoptedItsPodsLate() {
+        assertThatCode(new RandomUser(92_000_315)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldStartANewMemberWhosePodHoldsADeletedClaim() {
+        assertThatCode(new RandomUser(92_001_840)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldReleaseNoPodWhenTheOnlyUpdatedOnesAreRemoved() {
         assertThatCode(new RandomUser(838_147_657)::run).doesNotThrowAnyException();
     }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,20 @@ class MemberPodTest {
 
     private static ContainerStatusBuilder runs(ContainerStatusBuilder container) {
         return container.withNewState().withNewRunning().endRunning().endState();
+    }
+
+    @Test
+    void shouldTakeTheTimeOfTheAdoptionFromTheManagerOfTheOwners() {
+        Pod pod = new KubernetesSerialization().unmarshal("""
+                metadata:
+                  name: default-a-0
+                  creationTimestamp: "2027-01-01T10:00:00Z"
+                  managedFields:
+                  - {time: "2027-01-01T11:00:00Z", fieldsV1: {"f:metadata": {"f:ownerReferences": {}}}}
+                  - {time: "2027-01-01T12:00:00Z", fieldsV1: {"f:metadata": {"f:labels": {}}}}
+                """, Pod.class);
+
+        assertThat(MemberPod.of(pod).adopted()).isEqualTo("2027-01-01T11:00:00Z");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.tepui.operator.plan.pool.MemberChangePlan.Wait;
 import dev.tepui.operator.plan.pool.StatefulSetChanges.Next;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides the next step of a change from the start of its new members until the replicas have moved. Pure. */
@@ -58,6 +59,18 @@ final class MemberMovePlanner {
                 goal.stream().filter(member -> !former.contains(member)).toList();
         Phase moving = goesOn ? Phase.Moving : Phase.Returning;
         if (!Member.list(goal).equals(placement.members())) {
+            // The pod of a new member holds on to its deleted PVC, so the member could never start.
+            Optional<Member> stuck = arriving.stream()
+                    .filter(member -> shape.replacing() == null && observed.isUnplaced(member.host()))
+                    .filter(member -> change.claim(member)
+                            .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                            .isPresent())
+                    .filter(member -> observed.pods().containsKey(member.pod())
+                            && !observed.pods().get(member.pod()).leaves())
+                    .findFirst();
+            if (stuck.isPresent() && goesOn) {
+                return change.act(Phase.Starting, change.sets().discard(stuck.get()));
+            }
             Move move = new Move(new PoolMembers(Member.list(goal), placement.cells(), Member.list(former)));
             return obstacles
                     .notStarted(arriving)

@@ -104,19 +104,19 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     /** The next step that gives a StatefulSet the present volume claim template. */
     Next recreate(StatefulSet set) {
-        Stream<Instant> podsCreated = PoolShape.of(observed.pool())
+        Stream<Instant> podsAdopted = PoolShape.of(observed.pool())
                 .podsOf(set.getMetadata().getName())
                 .stream()
                 .map(observed.pods()::get)
                 .filter(Objects::nonNull)
-                .map(MemberPod::created)
+                .map(MemberPod::adopted)
                 .filter(Objects::nonNull);
         boolean hasAdopted = ZoneRollout.asFound(set).isObserved()
                 && Stream.concat(
                                 Stream.ofNullable(set.getMetadata().getCreationTimestamp())
                                         .map(Instant::parse),
-                                podsCreated)
-                        .noneMatch(created -> created.plus(ADOPTION).isAfter(obstacles.now()));
+                                podsAdopted)
+                        .noneMatch(time -> time.plus(ADOPTION).isAfter(obstacles.now()));
         return new Next(
                 hasAdopted && !set.isMarkedForDeletion() ? new Recreate(set) : new Wait(),
                 "Updating the volume claim template of " + set.getMetadata().getName() + ".");

@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.statemachine;
 
-import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.statemachine.retry.ClientRequests;
 import dev.tepui.storage.group.statemachine.retry.Fences;
 import dev.tepui.storage.group.statemachine.retry.RequestHistory;
@@ -8,6 +7,7 @@ import dev.tepui.storage.group.statemachine.state.ApplyContext;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.state.Shard;
+import dev.tepui.storage.group.statemachine.state.TableStatistics;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Attempt;
@@ -120,7 +120,8 @@ final class Transition {
     /** A delayed copy of a write that a deleted table has rejected must not take effect after an undo. */
     private boolean mayApplyLater(Command command, PointView before) {
         return command instanceof Command.OfItem item
-                && TableStatistics.of(before, shard.group(), item.write().key().table()).access()
+                && TableStatistics.of(before, shard.group(), item.write().key().table())
+                                .access()
                         == TableStatistics.Access.SUSPENDED;
     }
 

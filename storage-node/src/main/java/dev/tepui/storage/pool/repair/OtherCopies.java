@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.repair;
 
-import java.util.TreeSet;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.DamageException;
@@ -22,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,16 +1,18 @@
 package dev.tepui.storage.group.statemachine.item;
 
-import dev.tepui.storage.model.command.Command;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tepui.storage.group.statemachine.GroupStateMachine;
-import java.util.UUID;
-import java.util.List;
 import dev.tepui.storage.group.statemachine.Machines;
+import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
-import dev.tepui.storage.group.statemachine.state.Shard;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class TableAccessTransitionTest {
     private static final Command PUT = Machines.put(Machines.key(1, 0, 7), Machines.item(10));
 
