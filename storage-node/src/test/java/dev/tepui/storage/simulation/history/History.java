@@ -31,6 +31,19 @@ public final class History {
                 source + " " + key + " = " + seen, beginMicros, endMicros, List.of(Access.read(key, seen))));
     }
 
+    /**
+     * Records the state of an item in a backup. That may hold a transaction which was in progress at the response, and
+     * which single reads see later. Call it after the last write.
+     */
+    public void addBackup(String source, long beginMicros, long respondedMicros, String key, Version seen) {
+        long end = on(key::equals, transactional).stream()
+                .filter(request -> !request.isRead() && request.beginMicros() < respondedMicros)
+                .filter(request -> request.text().startsWith("transaction "))
+                .mapToLong(request -> Math.min(request.endMicros(), Request.UNKNOWN - 1))
+                .reduce(respondedMicros, Math::max);
+        addRead(source, beginMicros, end, key, seen);
+    }
+
     /** Records the state of an item in a recovery point. Call it after the last write. */
     public void addRecoveryPoint(String source, long atMicros, String key, Version seen) {
         long end = on(key::equals, transactional).stream()

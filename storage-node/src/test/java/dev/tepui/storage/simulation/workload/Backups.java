@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * Backs up tables while they are written, and restores the backups. Each must have every write that was acknowledged
@@ -17,6 +20,7 @@ final class Backups implements Workload {
 
     private final Scenario scenario;
     private final Ledger ledger;
+    private final List<Runnable> reads = new ArrayList<>();
 
     Backups(Scenario scenario) {
         this.scenario = scenario;
@@ -70,7 +74,14 @@ final class Backups implements Workload {
                         .asInt())
                 .as("the item count of " + arn)
                 .isEqualTo(items.size());
-        ItemClient.KEYS.forEach(key -> scenario.history.addRead(copy, begin, end, key, Scenario.version(items, key)));
+        ItemClient.KEYS.forEach(key ->
+                reads.add(() -> scenario.history.addBackup(copy, begin, end, key, Scenario.version(items, key))));
         scenario.loop.reach(Situation.BACKUP_RESTORED);
+    }
+
+    @Override
+    public void check(SortedMap<String, JsonNode> items) {
+        reads.forEach(Runnable::run);
+        reads.clear();
     }
 }
