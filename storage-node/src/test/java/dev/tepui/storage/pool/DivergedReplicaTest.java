@@ -90,8 +90,8 @@ class DivergedReplicaTest {
         LongSupplier roomy = damaged.freeBytes;
         damaged.freeBytes = () -> {
             if (isDecidingARepair() && damaged.incidents.all().size() == 1) {
-                // A member without free space verifies no further copy.
-                pool.nodes.stream().skip(1).forEach(other -> other.freeBytes = () -> 0);
+                // A member with less free space than its reserve, which is 0 here, verifies no further copy.
+                pool.nodes.stream().skip(1).forEach(other -> other.freeBytes = () -> -1);
                 damaged.incidents.report(divergenceOf(Replica.CATALOGUE), "simulated");
             }
             return roomy.getAsLong();
