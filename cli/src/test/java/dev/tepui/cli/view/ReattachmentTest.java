@@ -36,6 +36,14 @@ class ReattachmentTest {
     }
 
     @Test
+    void shouldSelectTheFirstVolumeOfAMemberThatWasStillJoining() {
+        add("with replicas", "a-0", "new", 1, "Joining");
+        add("empty", "a-0", "new", 2, "Joining");
+
+        assertThat(detached(null)).containsExactly("with replicas");
+    }
+
+    @Test
     void shouldSelectUnlabelledVolumesByTheTimeOfTheirRelease() {
         addUnlabelled("last", "a-0", "2027-01-04T12:00:00Z");
         addUnlabelled("first", "a-0", "2027-01-03T12:00:00Z");

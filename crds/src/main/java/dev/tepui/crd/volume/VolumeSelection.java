@@ -34,12 +34,13 @@ public record VolumeSelection(
         List<String> ambiguous) {
 
     /**
-     * A later volume that has never served is empty if the PVCs of a running pool were deleted. A PVC has one volume at
-     * a time, so its last unlabelled volume is the one whose phase changed last.
+     * A later volume that has never served is empty if the PVCs of a running pool were deleted. The first of those
+     * volumes may have got its replicas just before. A PVC has one volume at a time, so its last unlabelled volume is
+     * the one whose phase changed last.
      */
-    private static final Comparator<PersistentVolume> AGE = Comparator.<PersistentVolume, Boolean>comparing(
-                    volume -> VolumeLabels.hasState(volume, VolumeLabels.State.InUse))
-            .thenComparingInt(VolumeLabels::generation)
+    private static final Comparator<PersistentVolume> PREFERENCE = Comparator.comparing(VolumeSelection::hasServed)
+            .thenComparing(volume -> VolumeLabels.generation(volume) > 0)
+            .thenComparingInt(volume -> (hasServed(volume) ? 1 : -1) * VolumeLabels.generation(volume))
             .thenComparing(volume -> isLabelled(volume) ? Instant.EPOCH : releaseTime(volume));
 
     /** @param poolId null for the pool that has used the name last */
@@ -58,9 +59,9 @@ public record VolumeSelection(
         List<PersistentVolume> selected = new ArrayList<>();
         List<String> ambiguous = new ArrayList<>();
         byClaim.forEach((claim, volumes) -> {
-            PersistentVolume last = Collections.max(volumes, AGE);
+            PersistentVolume last = Collections.max(volumes, PREFERENCE);
             if (volumes.stream()
-                            .filter(volume -> AGE.compare(volume, last) == 0)
+                            .filter(volume -> PREFERENCE.compare(volume, last) == 0)
                             .count()
                     > 1) {
                 ambiguous.add(claim);
@@ -82,6 +83,10 @@ public record VolumeSelection(
                 ? pool.poolID().equals(VolumeLabels.get(volume, VolumeLabels.POOL_ID))
                 : releaseTime(volume).getEpochSecond() >= pool.epochMillis() / 1_000;
         return isOfPool && pool.pods(name).stream().map(VolumeLabels::claimOf).anyMatch(claimOf(volume)::equals);
+    }
+
+    private static boolean hasServed(PersistentVolume volume) {
+        return VolumeLabels.hasState(volume, VolumeLabels.State.InUse);
     }
 
     private static boolean isLabelled(PersistentVolume volume) {

@@ -18,6 +18,7 @@ import dev.tepui.operator.nodeclient.NodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -90,9 +91,10 @@ public final class PoolObserver {
                 .collect(Collectors.toMap(found -> found.getMetadata().getName(), found -> found));
         // Read before the members are polled, so that their disk reports are not older than the PVC state.
         Map<String, PersistentVolumeClaim> claims = claims(context);
-        List<String> detached = PoolVolumes.detached(
-                pool, claims.values(), inventory.in(pool.getMetadata().getNamespace()));
-        PoolVolumes volumes = new PoolVolumes(takeFormer(pool, claims), supply(pool, context.getClient()), detached);
+        List<PersistentVolume> labelled = inventory.in(pool.getMetadata().getNamespace());
+        List<String> detached = PoolVolumes.detached(pool, claims.values(), labelled);
+        PoolVolumes volumes =
+                new PoolVolumes(takeFormer(pool, claims), supply(pool, context.getClient()), detached, labelled);
         boolean budget =
                 !context.getSecondaryResources(PodDisruptionBudget.class).isEmpty();
         Optional<PoolAccess> access = tokens.access(pool);

@@ -131,7 +131,7 @@ final class ModelChecks {
                 .filter(claim -> Member.of(cluster.pool).stream()
                         .map(Member::claim)
                         .noneMatch(claim.getMetadata().getName()::equals))
-                .forEach(retained -> acceptedClasses.add(retained.getSpec().getStorageClassName()));
+                .forEach(retained -> acceptedClasses.add(cluster.volumes.classOf(retained)));
         Set<String> classes = cluster.classes();
         if (classes.size() == 1 && cluster.members.former == null) {
             acceptedClasses.addAll(classes);

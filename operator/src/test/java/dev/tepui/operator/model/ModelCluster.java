@@ -326,9 +326,8 @@ final class ModelCluster {
         }
         Set<String> classes =
                 storage.storageClassName() == null ? checks.acceptedClasses : Set.of(storage.storageClassName());
-        if (!classes.contains(claim.getSpec().getStorageClassName())) {
-            return Optional.of(
-                    member.pod() + " has the class " + claim.getSpec().getStorageClassName());
+        if (!classes.contains(volumes.classOf(claim))) {
+            return Optional.of(member.pod() + " has the class " + volumes.classOf(claim));
         }
         ModelPod pod = workloads.pods.get(member.pod());
         if (isExact && ModelVolumes.size(claim).compareTo(storage.size()) != 0) {
@@ -343,9 +342,7 @@ final class ModelCluster {
     Set<String> classes() {
         return Member.of(pool).stream()
                 .map(member -> volumes.claims.get(member.claim()))
-                .map(claim -> claim == null || claim.getSpec().getVolumeName() == null
-                        ? null
-                        : claim.getSpec().getStorageClassName())
+                .map(claim -> claim == null || claim.getSpec().getVolumeName() == null ? null : volumes.classOf(claim))
                 .collect(Collectors.toSet());
     }
 }

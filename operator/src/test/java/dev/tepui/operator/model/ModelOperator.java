@@ -253,7 +253,8 @@ final class ModelOperator {
         PoolVolumes others = new PoolVolumes(
                 List.copyOf(former.values()),
                 supply(PoolShape.storageClass(pool)),
-                PoolVolumes.detached(pool, cachedClaims.values(), volumes.claimed()));
+                PoolVolumes.detached(pool, cachedClaims.values(), volumes.claimed()),
+                volumes.claimed());
         return new ObservedPool(
                 pool,
                 new TreeMap<>(cachedSets),

@@ -190,6 +190,11 @@ final class ModelVolumes {
         }
     }
 
+    /** The class of a bound PVC's volume. */
+    String classOf(PersistentVolumeClaim claim) {
+        return volumes.get(claim.getSpec().getVolumeName()).getSpec().getStorageClassName();
+    }
+
     static Quantity size(PersistentVolumeClaim claim) {
         return claim.getSpec().getResources().getRequests().get("storage");
     }

@@ -66,6 +66,16 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldReattachTheVolumeThatGotTheOnlyCopyWhileItWasJoining() {
+        assertThatCode(new RandomUser(93_004_889)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldReplaceAReattachedVolumeWhosePvcNamesTheNewClass() {
+        assertThatCode(new RandomUser(93_003_979)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldReleaseNoPodWhenTheOnlyUpdatedOnesAreRemoved() {
         assertThatCode(new RandomUser(838_147_657)::run).doesNotThrowAnyException();
     }

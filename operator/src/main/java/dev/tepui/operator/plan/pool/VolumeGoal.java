@@ -59,7 +59,7 @@ record VolumeGoal(ObservedPool observed) {
                         .map(PoolMembership::formerStorageClassName)
                         .or(() -> observed.claims().values().stream()
                                 .filter(claim -> !hasClass(claim) && !DataVolume.isEmpty(claim))
-                                .map(VolumeGoal::classOf)
+                                .map(observed.volumes()::classOf)
                                 .findFirst())
                         .orElse(null)
                 : null;
@@ -114,11 +114,7 @@ record VolumeGoal(ObservedPool observed) {
     }
 
     private boolean hasClass(PersistentVolumeClaim claim) {
-        return classOf(claim).equals(wantedClass());
-    }
-
-    private static String classOf(PersistentVolumeClaim claim) {
-        return Objects.requireNonNullElse(claim.getSpec().getStorageClassName(), "");
+        return observed.volumes().classOf(claim).equals(wantedClass());
     }
 
     private String wantedClass() {
