@@ -12,7 +12,7 @@ spec:
   keySchema:
     - attributeName: owner
       keyType: HASH
-  # An IAM policy document. The pool needs `authentication: Required`. docs/policies.md has more examples.
+  # An IAM policy document. docs/policies.md has more examples.
   resourcePolicy: |
     {
       "Version": "2012-10-17",

@@ -17,8 +17,6 @@ spec:
       nodeSelector:
         topology.kubernetes.io/zone: c
   region: eu-central-1
-  # Clients must authenticate; see docs/security.md.
-  authentication: Required
   # Also serves DAX clients; see docs/dax.md for the migration.
   accelerator:
     enabled: true

@@ -6,7 +6,6 @@ metadata:
 spec:
   zones:
     - name: a
-  authentication: Required
   tls:
     # Certificate names in addition to those of the Service, for example the name of a load balancer.
     names: [orders.example.com]

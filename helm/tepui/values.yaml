@@ -145,8 +145,8 @@ defaultPoolObjectStore: {}
 
 # The `spec.authentication` of new pools that do not specify it. `Required` rejects unauthenticated and unauthorized
 # requests. `Observe` allows them and lists the clients in the pool's status. `None` disables all checks. The operator
-# writes the value into the pool's spec before the pool serves requests, so a change does not affect existing pools.
-authentication: Observe
+# writes these two modes into the pool's spec. A change does not affect existing pools.
+authentication: Required
 
 # The `spec.egress` of all pools that do not specify it: the proxy and the private CAs of the members' connections to
 # other systems. A change causes a rolling restart of these pools.

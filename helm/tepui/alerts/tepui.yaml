@@ -79,6 +79,16 @@ groups:
             All its members are empty. Delete nothing, because the previous volumes may still exist. The pool's
             condition Ready reports what to do.
           runbook_url: "docs/monitoring.md#tepuidatalost"
+      - alert: TepuiPoolOpen
+        expr: max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_open) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} admits unauthenticated clients
+          description: >-
+            Every client that reaches it can read and delete its tables. Set spec.authentication to Required.
+          runbook_url: "docs/monitoring.md#tepuipoolopen"
       - alert: TepuiPoolChangeStuck
         expr: >-
           time() - max by (namespace, job, pool_namespace, pool)

@@ -125,10 +125,11 @@ spec:
                 description: "Controls client authentication and authorization. `Required`\
                   \ rejects unauthenticated and unauthorized requests. `Observe` allows\
                   \ them and lists the clients in `status.access.refused`. `None`\
-                  \ disables all checks. Defaults to `Observe`, unless the chart value\
-                  \ `authentication` sets another mode for new pools. A change needs\
-                  \ no restart. It normally takes effect within a minute, and within\
-                  \ two if the operator cannot annotate the pods."
+                  \ disables all checks. Defaults to `Required`, unless the chart\
+                  \ value `authentication` sets another mode for new pools. If you\
+                  \ remove the field, the pool keeps its mode. A change needs no restart.\
+                  \ It normally takes effect within a minute, and within two if the\
+                  \ operator cannot annotate the pods."
                 enum:
                 - "None"
                 - "Observe"
@@ -2179,15 +2180,15 @@ spec:
                     type: "integer"
                 type: "object"
               tls:
-                description: "Enables TLS for clients on port 8443, and mutual TLS\
-                  \ (mTLS) between the members and with the operator. `tls: {}` enables\
-                  \ it with certificates that the operator issues and rotates. Disabled\
-                  \ by default."
+                description: "Configures TLS for clients on port 8443, and mutual\
+                  \ TLS (mTLS) between the members and with the operator. Enabled\
+                  \ by default, with certificates that the operator issues and rotates."
                 properties:
                   enabled:
                     default: true
                     description: "Controls whether the pool uses TLS. Defaults to\
-                      \ true if `tls` is present. A change causes a rolling restart."
+                      \ true. Without TLS, only a NetworkPolicy protects the replication\
+                      \ port. A change causes a rolling restart."
                     type: "boolean"
                   names:
                     description: "Additional DNS names or IPv4 addresses (subject\

@@ -96,7 +96,7 @@ spec:
               value: {{ toJson . | quote }}
             {{- end }}
             - name: TEPUI_POOL_AUTHENTICATION
-              value: {{ .Values.authentication | default "Observe" | quote }}
+              value: {{ .Values.authentication | default "Required" | quote }}
             {{- with .Values.lostVolumeAfter }}
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: {{ . | quote }}

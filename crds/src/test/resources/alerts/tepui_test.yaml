@@ -462,6 +462,26 @@ tests:
               description: All its members are empty. Delete nothing, because the previous volumes may still exist. The pool's condition Ready reports what to do.
               runbook_url: docs/monitoring.md#tepuidatalost
 
+  - name: an open pool is reported until it is closed
+    interval: 1m
+    input_series:
+      - series: tepui_operator_pool_open{namespace="tepui-system", job="tepui", pod="one", pool_namespace="shop", pool="default"}
+        values: 1x9 0x5
+      - series: tepui_operator_pool_open{namespace="tepui-system", job="tepui", pod="one", pool_namespace="lab", pool="default"}
+        values: 0x15
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: TepuiPoolOpen
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: tepui-system, job: tepui, pool_namespace: shop, pool: default}
+            exp_annotations:
+              summary: Pool shop/default admits unauthenticated clients
+              description: Every client that reaches it can read and delete its tables. Set spec.authentication to Required.
+              runbook_url: docs/monitoring.md#tepuipoolopen
+      - eval_time: 10m
+        alertname: TepuiPoolOpen
+        exp_alerts: []
+
   - name: a change is stuck only while it makes no progress
     interval: 1m
     input_series:

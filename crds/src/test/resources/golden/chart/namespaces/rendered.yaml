@@ -356,7 +356,7 @@ spec:
             - name: TEPUI_DEFAULT_POOL_MAX_CELLS
               value: "8"
             - name: TEPUI_POOL_AUTHENTICATION
-              value: "Observe"
+              value: "Required"
             - name: TEPUI_POOL_LOST_VOLUME_AFTER
               value: "10m"
             - name: TEPUI_UNDO_PERIOD

@@ -35,7 +35,7 @@ final class ChartFiles {
         Files.writeString(target.resolve("install.yaml"), manifest(chart, checkout.version()));
     }
 
-    /** Returns the namespace, the CRDs and the operator, with the values that the manual installs the chart with. */
+    /** Returns the namespace, the CRDs and the operator, with the default values of the chart. */
     static String manifest(Path chart, String version) throws IOException {
         List<String> parts = new ArrayList<>(List.of(HEADER.formatted(version, NAMESPACE)));
         try (Stream<Path> definitions = Files.list(chart.resolve("crds"))) {
@@ -48,7 +48,6 @@ final class ChartFiles {
                 .withName("tepui")
                 .withNamespace(NAMESPACE)
                 .withKubeVersion(KUBERNETES)
-                .set("authentication", "Required")
                 .call()));
         return parts.stream()
                 .flatMap(part -> Stream.of(part.split("(?m)^---$")))

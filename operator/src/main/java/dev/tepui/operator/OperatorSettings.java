@@ -139,9 +139,9 @@ public interface OperatorSettings {
 
         /**
          * The default {@code spec.authentication} for new pools: {@code None}, {@code Observe} or {@code Required}. The
-         * operator writes it into their spec.
+         * operator writes the first two into their spec.
          */
-        @WithDefault("Observe")
+        @WithDefault("Required")
         Authentication authentication();
 
         /** The values of {@code spec.authentication}. */

@@ -1,4 +1,4 @@
-authentication: Observe
+authentication: Required
 issuers:
 - audience: tepui.dev
   issuer: https://kubernetes.default.svc

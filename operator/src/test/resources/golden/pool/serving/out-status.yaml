@@ -9,7 +9,7 @@ conditions:
   status: "True"
   type: Ready
 - lastTransitionTime: 2026-11-23T12:00:00Z
-  message: "Not all members have applied spec.authentication: Observe yet."
+  message: "Not all members have applied spec.authentication: Required yet."
   observedGeneration: 2
   reason: MembersDiffer
   status: "False"

@@ -6,6 +6,7 @@ metadata:
   uid: pool-uid
   generation: 2
 spec:
+  authentication: Observe
   zones:
   - name: a
   - name: b

@@ -5,14 +5,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import java.util.List;
+import java.util.Objects;
 
 /** The TLS settings of a pool. An absent field takes its default, as in the schema. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PoolTls(
         @Default("true")
-        @JsonPropertyDescription("Controls whether the pool uses TLS. Defaults to true if `tls` is present. A change"
-                + " causes a rolling restart.")
+        @JsonPropertyDescription("Controls whether the pool uses TLS. Defaults to true. Without TLS, only a"
+                + " NetworkPolicy protects the replication port. A change causes a rolling restart.")
         Boolean enabled,
 
         @JsonPropertyDescription("A Secret with the server certificate for clients, in the keys `tls.crt`, `tls.key`"
@@ -40,13 +41,18 @@ public record PoolTls(
         plainPort = plainPort == null ? OPEN : plainPort;
     }
 
+    /** The settings of a pool, also if its spec has none. */
+    public static PoolTls of(StoragePool pool) {
+        return Objects.requireNonNullElse(pool.getSpec().getTls(), new PoolTls(null, null, null, null));
+    }
+
     /** Whether TLS is enabled for a pool. */
     public static boolean isWanted(StoragePool pool) {
-        return pool.getSpec().getTls() != null && pool.getSpec().getTls().enabled();
+        return of(pool).enabled();
     }
 
     /** Whether a pool requires applications to use TLS. */
     public static boolean isRequired(StoragePool pool) {
-        return isWanted(pool) && CLOSED.equals(pool.getSpec().getTls().plainPort());
+        return isWanted(pool) && CLOSED.equals(of(pool).plainPort());
     }
 }

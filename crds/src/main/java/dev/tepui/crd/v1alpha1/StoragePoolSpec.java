@@ -128,9 +128,8 @@ public final class StoragePoolSpec {
             + " moved to a new store.")
     private PoolObjectStore objectStore;
 
-    @JsonPropertyDescription("Enables TLS for clients on port 8443, and mutual TLS (mTLS) between the members and"
-            + " with the operator. `tls: {}` enables it with certificates that the operator issues and"
-            + " rotates. Disabled by default.")
+    @JsonPropertyDescription("Configures TLS for clients on port 8443, and mutual TLS (mTLS) between the members and"
+            + " with the operator. Enabled by default, with certificates that the operator issues and rotates.")
     private PoolTls tls;
 
     @JsonPropertyDescription(
@@ -148,8 +147,9 @@ public final class StoragePoolSpec {
 
     @JsonPropertyDescription("Controls client authentication and authorization. `Required` rejects unauthenticated"
             + " and unauthorized requests. `Observe` allows them and lists the clients in"
-            + " `status.access.refused`. `None` disables all checks. Defaults to `Observe`, unless the chart"
-            + " value `authentication` sets another mode for new pools. A change needs no restart. It"
+            + " `status.access.refused`. `None` disables all checks. Defaults to `Required`, unless the chart"
+            + " value `authentication` sets another mode for new pools. If you remove the field, the pool keeps its"
+            + " mode. A change needs no restart. It"
             + " normally takes effect within a minute, and within two if the operator cannot annotate the"
             + " pods.")
     private String authentication;

@@ -203,7 +203,6 @@ public final class LocalCluster implements AutoCloseable {
         environment.put("TEPUI_TABLE_RENAMING", "0s");
         environment.put("TEPUI_NODE_IMAGE", LocalClusterOptions.STORAGE_NODE_IMAGE);
         environment.put("TEPUI_DEFAULT_POOL_ZONES", String.join(",", ZONES));
-        environment.put("TEPUI_POOL_AUTHENTICATION", "Required");
         for (String kind : List.of("POOL", "TABLE", "BACKUP")) {
             environment.put("TEPUI_" + kind + "_REFRESH", refresh.toString());
         }

@@ -26,7 +26,6 @@ final class RegionsCommand implements Main.Command {
             spec:
               region: %s
               zones: [{name: a}]
-              authentication: Required
               resources: {limits: {memory: 512Mi}}
               objectStore: %s
             """;

@@ -7,10 +7,15 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsServer;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +31,12 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class FakePool implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ADMIN_PORT = 8020;
+    private static final int ADMIN_TLS_PORT = 8021;
     private static final List<String> ZONES = List.of("a", "b", "c");
 
     private final String network;
     private final StringBuilder hosts = new StringBuilder();
-    private final List<HttpServer> members = new ArrayList<>();
+    private final Map<String, List<HttpServer>> members = new HashMap<>();
     private final AtomicLong statusReads = new AtomicLong();
     private final Map<String, Long> declarations = new ConcurrentSkipListMap<>();
     private final Map<String, String> formed = new ConcurrentSkipListMap<>();
@@ -45,23 +51,32 @@ public final class FakePool implements AutoCloseable {
      * Starts the members of pool {@code default}. Throws BindException if their addresses are in use.
      *
      * @param network the first three octets of the addresses, in 127.0.0.0/8
+     * @param kubernetes has the members' certificate
      */
-    public FakePool(String network, String namespace) throws IOException {
+    public FakePool(String network, String namespace, KubernetesClient kubernetes) throws IOException {
         this.network = network;
+        HttpsConfigurator tls = new HttpsConfigurator(MemberCertificate.serverContext(
+                kubernetes.secrets().inNamespace(namespace).withName("default-member-tls")));
         for (int i = 0; i < ZONES.size(); i++) {
             String zone = ZONES.get(i);
             String address = network + "." + (i + 1);
             try {
-                HttpServer member = HttpServer.create(new InetSocketAddress(address, ADMIN_PORT), 0);
-                member.createContext("/", exchange -> handle(zone, exchange));
-                member.start();
-                members.add(member);
+                serve(zone, HttpServer.create(new InetSocketAddress(address, ADMIN_PORT), 0));
+                HttpsServer secure = HttpsServer.create(new InetSocketAddress(address, ADMIN_TLS_PORT), 0);
+                secure.setHttpsConfigurator(tls);
+                serve(zone, secure);
             } catch (IOException e) {
                 close();
                 throw e;
             }
             hosts.append(address + " default-" + zone + "-0.default-members." + namespace + ".svc\n");
         }
+    }
+
+    private void serve(String zone, HttpServer server) {
+        server.createContext("/", exchange -> handle(zone, exchange));
+        server.start();
+        members.computeIfAbsent(zone, absent -> new ArrayList<>()).add(server);
     }
 
     /** The members' addresses and names, as lines of a hosts file. */
@@ -183,7 +198,7 @@ public final class FakePool implements AutoCloseable {
 
     /** Stops the member in a zone, so that it no longer responds. */
     public void stopMember(String zone) {
-        members.get(ZONES.indexOf(zone)).stop(0);
+        members.get(zone).forEach(server -> server.stop(0));
     }
 
     /** Simulates the loss of all data on all members. */
@@ -195,7 +210,7 @@ public final class FakePool implements AutoCloseable {
     @Override
     public void close() {
         resume();
-        members.forEach(member -> member.stop(0));
+        members.keySet().forEach(this::stopMember);
     }
 
     private void handle(String zone, HttpExchange exchange) throws IOException {
@@ -215,7 +230,11 @@ public final class FakePool implements AutoCloseable {
         switch (call) {
             case "GET /v1/status" -> {
                 statusReads.addAndGet(zone.equals("c") ? 1 : 0);
-                reply(exchange, status(zone));
+                ObjectNode status = status(zone);
+                if (exchange instanceof HttpsExchange) {
+                    status.withObject("/tls/members").put("plain", "Closed");
+                }
+                reply(exchange, status);
             }
             case "POST /v1/form" -> {
                 formed.put(zone, JSON.readTree(body).get("poolId").asText());

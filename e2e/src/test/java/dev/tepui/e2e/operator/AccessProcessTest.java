@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +48,7 @@ class AccessProcessTest {
 
     @BeforeEach
     void startOperator() throws IOException, InterruptedException {
-        operator = new OperatorUnderTest(directory, Map.of("TEPUI_POOL_AUTHENTICATION", "Required"));
+        operator = new OperatorUnderTest(directory);
         api = operator.api();
     }
 
@@ -68,9 +67,6 @@ class AccessProcessTest {
                 .isEmpty();
         operator.requests().rejectNothing();
         operator.awaitReady(POOL);
-        assertThat(api.get(POOL).at("/spec/authentication").asText()).isEqualTo("Required");
-        assertThat(api.apply(POOL, MANIFEST).at("/spec/authentication").asText())
-                .isEqualTo("Required");
         String ofPool = value("default-credentials", "AWS_ACCESS_KEY_ID");
         assertThat(access().at("/authentication").asText()).isEqualTo("Required");
         assertThat(access().at("/keys/0/id").asText()).isEqualTo(ofPool);
@@ -105,6 +101,34 @@ class AccessProcessTest {
         operator.awaitReason(POOL, "CredentialsInvalid", "SecretUnusable");
         assertThat(access().at("/keys")).hasSize(3);
         awaitQuiet();
+    }
+
+    @Test
+    void shouldKeepTheLastModeWhenAManifestDropsIt() throws Exception {
+        api.apply(POOL, MANIFEST + "  authentication: None\n");
+        operator.awaitReason(POOL, "AuthenticationRequired", "NobodyLooks");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> api.get("/api/v1/namespaces/shop/events")
+                        .get("items")
+                        .valueStream()
+                        .anyMatch(event ->
+                                "NobodyLooks".equals(event.path("reason").asText())
+                                        && "Warning".equals(event.path("type").asText())));
+
+        api.apply(POOL, MANIFEST);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> api.get(POOL).at("/spec/authentication").asText(), "None"::equals);
+
+        api.mergePatch(POOL, "{\"spec\": {\"authentication\": \"Required\"}}");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> access().at("/authentication").asText(), "Required"::equals);
+        api.mergePatch(POOL, "{\"spec\": {\"authentication\": null}}");
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () -> api.get(POOL),
+                        pool -> pool.at("/metadata/generation").equals(pool.at("/status/observedGeneration")));
+        assertThat(access().at("/authentication").asText()).isEqualTo("Required");
+        assertThat(api.get(POOL).get("spec").has("authentication")).isFalse();
     }
 
     /** The operator reconciles the pool every second, and writes nothing if nothing has changed. */

@@ -154,11 +154,11 @@ final class OperatorUnderTest implements AutoCloseable {
         }
     }
 
-    private static FakePool fakePool(String namespace) throws IOException {
+    private FakePool fakePool(String namespace) throws IOException {
         while (true) {
             int network = Math.floorMod(NETWORKS.getAndIncrement(), NETWORK_COUNT);
             try {
-                return new FakePool("127.80." + network, namespace);
+                return new FakePool("127.80." + network, namespace, client);
             } catch (BindException taken) {
                 // The network is in use by a test run of another checkout, so try the next one.
                 continue;

@@ -55,7 +55,8 @@ class TableChangesProcessTest {
     @BeforeAll
     static void startOperator() throws IOException, InterruptedException {
         // No change may depend on the periodic refresh.
-        operator = new OperatorUnderTest(directory, Map.of("TEPUI_TABLE_REFRESH", "10m"));
+        operator = new OperatorUnderTest(
+                directory, Map.of("TEPUI_TABLE_REFRESH", "10m", "TEPUI_POOL_AUTHENTICATION", "Observe"));
         api = operator.api();
         apply("first");
         operator.awaitReady(TABLES + "first");

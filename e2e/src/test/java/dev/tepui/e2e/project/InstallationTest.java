@@ -82,7 +82,7 @@ class InstallationTest {
         typeAll("Install");
         terminal.run("kubectl apply --namespace default -f -", POOL);
         typeAll("Upgrade");
-        assertThatAnUpgradeWithAnotherValueKeepsAuthentication();
+        assertThatAnUpgradeWithAnotherValueKeepsEarlierOnes();
         typeAll("Uninstall");
         typeAll("Install");
     }
@@ -114,7 +114,8 @@ class InstallationTest {
         typeAll("Uninstall");
     }
 
-    private void assertThatAnUpgradeWithAnotherValueKeepsAuthentication() {
+    private void assertThatAnUpgradeWithAnotherValueKeepsEarlierOnes() {
+        terminal.run("helm upgrade tepui helm/tepui --namespace tepui-system --set undoPeriod=30d");
         for (String command : ManualCommands.of(PAGE, "Upgrade")) {
             if (command.startsWith("helm ")) {
                 terminal.run(
@@ -122,7 +123,7 @@ class InstallationTest {
             }
         }
         assertThat(terminal.run("helm get values tepui --namespace tepui-system"))
-                .contains("authentication: Required", "tag: pinned");
+                .contains("undoPeriod: 30d", "tag: pinned");
     }
 
     private void typeAll(String heading) {

@@ -84,7 +84,7 @@ class ManualTest {
         }
     }
 
-    /** Without the flag, one {@code --set} resets every other value, such as {@code authentication}. */
+    /** Without the flag, one {@code --set} resets every other value, such as {@code undoPeriod}. */
     @Test
     void shouldKeepEarlierValuesInEveryHelmUpgrade() throws IOException {
         assertThat(linesWith("helm upgrade "))

@@ -21,7 +21,7 @@ class RealMemberChangesTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldChangeZones(RealCluster started) throws InterruptedException {
         String onAnyNode = ", {name: d, nodeSelector: {}}";
-        underLoad(started, "zones: [{name: a}], tls: {}, encryption: {secretRef: {name: keys}}", () -> {
+        underLoad(started, "zones: [{name: a}], encryption: {secretRef: {name: keys}}", () -> {
             pool.patch("zones: [" + RealPool.THREE_ZONES + "]");
             finishDespiteKilling("default-c-0");
             assertMembers("a", "b", "c");

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 class RealUnlabelledNodesTest {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String TEMPLATE = """
-            {"tls": {}, "encryption": {"secretRef": {"name": "keys"}},
+            {"encryption": {"secretRef": {"name": "keys"}},
              "tolerations": [{"key": "databases", "operator": "Exists"}]}""";
 
     @Slow

@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * Tests enabling TLS on a running pool, rotating its certificates and disabling TLS again, while applications keep
+ * Tests disabling TLS on a running pool, enabling it again and rotating its certificates, while applications keep
  * running.
  */
 class TlsTest {
@@ -43,12 +43,19 @@ class TlsTest {
     @Slow
     @ClusterTest
     @Timeout(900)
-    void shouldEnableTlsOnARunningPool(TestCluster cluster) throws Exception {
+    void shouldDisableAndEnableTlsOnARunningPool(TestCluster cluster) throws Exception {
         PoolCertificates certificates = new PoolCertificates(cluster);
         URI endpoint = certificates.endpoint();
         try (WatchedTable watch = new WatchedTable(cluster, "encrypted")) {
             watch.awaitMoreWrites();
-            cluster.patchPool("{\"spec\":{\"tls\":{\"names\":[\"" + endpoint.getHost() + "\"]}}}");
+            cluster.patchPool("{\"spec\":{\"tls\":{\"enabled\":false}}}");
+            watch.awaitThat(
+                    "no member has a certificate",
+                    PATIENCE,
+                    () -> cluster.condition(TestCluster.POOL, "TLSReady").isEmpty() && certificates.holders() == 0);
+            cluster.awaitAllMembersReady();
+            watch.awaitMoreWrites();
+            cluster.patchPool("{\"spec\":{\"tls\":{\"enabled\":true,\"names\":[\"" + endpoint.getHost() + "\"]}}}");
             watch.awaitThat("all members use TLS", PATIENCE, () -> isEncrypted(cluster));
             cluster.awaitAllMembersReady();
             watch.awaitMoreWrites();
@@ -67,13 +74,6 @@ class TlsTest {
                 watch.awaitMoreWrites();
                 assertThat(client.listTables().tableNames()).isNotEmpty();
             }
-            cluster.patchPool("{\"spec\":{\"tls\":null}}");
-            watch.awaitThat(
-                    "no member has a certificate",
-                    PATIENCE,
-                    () -> cluster.condition(TestCluster.POOL, "TLSReady").isEmpty() && certificates.holders() == 0);
-            cluster.awaitAllMembersReady();
-            watch.awaitMoreWrites();
             assertThat(watch.failures()).as("calls that failed").isEmpty();
             watch.assertNoAnomalies();
         }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * The operator's own certificate authority (CA). It signs the certificates that applications see, and the certificate
- * that the operator presents to members. It is stored in a Secret in the operator's namespace. All operator replicas
+ * The operator's own certificate authority (CA). It signs only the certificate that the operator presents to members.
+ * The CA of each pool is derived from it. It is stored in a Secret in the operator's namespace. All operator replicas
  * share it, and any of them may rotate it.
  *
  * <p>The operator cannot know when all applications trust the next CA, so each rotation step waits for a fixed time.

@@ -12,6 +12,7 @@ import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTls;
+import dev.tepui.operator.plan.access.ApiCertificatePlan;
 import dev.tepui.operator.plan.access.TlsPlan;
 import dev.tepui.operator.plan.access.TlsProblems;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -58,7 +59,7 @@ public final class TlsApplier {
             return DesiredTls.NONE;
         }
         Optional<CertificateRotation> own = wanted ? ca.current() : Optional.empty();
-        TlsPlan plan = TlsPlan.of(observed, found, own.orElse(null), clock.instant());
+        TlsPlan plan = TlsPlan.of(observed, found, clock.instant());
         if (!plan.isMounted(pool)) {
             forget(pool);
             return DesiredTls.NONE;
@@ -143,16 +144,17 @@ public final class TlsApplier {
         /** Updates the Secret with the certificate that applications see, and returns its new content. */
         private Map<String, String> api() {
             Map<String, String> before = found.api().map(TlsSecretData::in).orElse(Map.of());
-            if (own.isEmpty() || pool.getSpec().getTls().secretRef() != null) {
+            if (own.isEmpty() || PoolTls.of(pool).secretRef() != null) {
                 return before;
             }
             Map<String, String> data = new TreeMap<>(before);
-            if (plan.issue()) {
-                Identity identity = certificates.server(own.get().current(), names.name(), TlsPlan.namesOfApi(pool));
+            ApiCertificatePlan api = ApiCertificatePlan.of(pool, before, own.get(), clock.instant());
+            api.issuer().ifPresent(issuer -> {
+                Identity identity = certificates.server(issuer, names.name(), ApiCertificatePlan.names(pool));
                 data.put(CertificateRotation.CERTIFICATE, identity.certificate());
                 data.put(CertificateRotation.KEY, identity.key());
-            }
-            data.put(CertificateRotation.TRUSTED, own.get().bundle());
+            });
+            data.put(CertificateRotation.TRUSTED, api.bundle());
             if (!data.equals(before)) {
                 write(names.apiCertificate(), data, found.api());
             }

@@ -30,6 +30,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -50,6 +51,7 @@ public final class Certificates {
     private static final Duration BACKDATE = Duration.ofMinutes(10);
 
     private static final String SIGNATURE = "SHA256withECDSA";
+    private static final String NO_KEY = "the Secret of a certificate authority (CA) contains no valid private key";
     private static final int SERIAL_BITS = 127;
 
     private final SecureRandom random;
@@ -71,10 +73,12 @@ public final class Certificates {
         // Clients that trust two CAs distinguish them by name.
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
         X500Principal name = new X500Principal("CN=Tepui authority " + today + " " + number());
-        return sign(builder(name, keys, name, CA_VALIDITY), keys, keys, builder -> {
-            builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-        });
+        return sign(builder(name, keys, name, CA_VALIDITY), keys, keys, Certificates::addCaExtensions);
+    }
+
+    static void addCaExtensions(X509v3CertificateBuilder builder) throws IOException {
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
     }
 
     /** Generates a self-signed certificate for server and client authentication that cannot sign others. */
@@ -149,9 +153,7 @@ public final class Certificates {
             extensions.addTo(builder);
             byte[] certificate = builder.build(new JcaContentSignerBuilder(SIGNATURE).build(issuing.getPrivate()))
                     .getEncoded();
-            return new Identity(
-                    pem("CERTIFICATE", certificate),
-                    pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+            return identity(certificate, keys.getPrivate().getEncoded());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (OperatorCreationException | GeneralSecurityException e) {
@@ -175,13 +177,25 @@ public final class Certificates {
 
     /** Parses the private key of one of the operator's CAs. */
     private static PrivateKey privateKey(String pem) {
-        try (PemReader reader = new PemReader(new StringReader(pem))) {
-            return KeyFactory.getInstance("EC")
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(reader.readPemObject().getContent()));
-        } catch (IOException | GeneralSecurityException e) {
-            throw new ExplainedException("the Secret of a certificate authority (CA) contains no valid private key", e);
+        try {
+            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(content(pem)));
+        } catch (GeneralSecurityException e) {
+            throw new ExplainedException(NO_KEY, e);
         }
+    }
+
+    /** The DER encoding of the private key of one of the operator's CAs. */
+    static byte[] content(String pem) {
+        try (PemReader reader = new PemReader(new StringReader(pem))) {
+            return reader.readPemObject().getContent();
+        } catch (IOException e) {
+            throw new ExplainedException(NO_KEY, e);
+        }
+    }
+
+    /** Takes both in DER. */
+    static Identity identity(byte[] certificate, byte[] key) throws IOException {
+        return new Identity(pem("CERTIFICATE", certificate), pem("PRIVATE KEY", key));
     }
 
     private static String pem(String type, byte[] content) throws IOException {

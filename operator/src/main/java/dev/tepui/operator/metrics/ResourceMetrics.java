@@ -10,6 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.status.Conditions;
@@ -99,6 +100,11 @@ public final class ResourceMetrics {
                                         + " condition Ready then has the reason DataLost.")
                                 .register(registry),
                         pool -> Optional.of(hasLostData(pool) ? 1L : 0L)),
+                new PoolGauge(
+                        MultiGauge.builder("tepui.operator.pool.open")
+                                .description("1 if a pool admits unauthenticated clients, otherwise 0.")
+                                .register(registry),
+                        pool -> Optional.of(AuthenticationMode.isOpen(pool) ? 1L : 0L)),
                 new PoolGauge(
                         MultiGauge.builder("tepui.operator.pool.copies")
                                 .description("The number of zones, and so of copies, of a pool that has bootstrapped.")

@@ -70,12 +70,17 @@ public final class AccessObserver {
                 .toList();
     }
 
+    /** The Secret that the members mount. */
+    public static Optional<Secret> settings(StoragePool pool, Context<StoragePool> context) {
+        String name = PoolNames.of(pool).accessSecret();
+        return context.getSecondaryResourcesAsStream(Secret.class)
+                .filter(secret -> name.equals(secret.getMetadata().getName()))
+                .findFirst();
+    }
+
     public ObservedAccess observe(StoragePool pool, List<ActiveTenant> tenants, Context<StoragePool> context) {
         PoolNames names = PoolNames.of(pool);
-        String settings = names.accessSecret();
-        Optional<Secret> existing = context.getSecondaryResourcesAsStream(Secret.class)
-                .filter(secret -> settings.equals(secret.getMetadata().getName()))
-                .findFirst();
+        Optional<Secret> existing = settings(pool, context);
         List<Secret> credentials = new ArrayList<>(secrets(names.namespace(), Set.of(names.name()), context));
         Map<String, String> accounts = new HashMap<>();
         for (ActiveTenant tenant : tenants) {

@@ -18,7 +18,7 @@ public record ObservedTls(Optional<Secret> members, Optional<Secret> api) {
     /** Reads from the cache, and calls the Kubernetes API only for a user-provided Secret. */
     public static ObservedTls of(StoragePool pool, Context<StoragePool> context) {
         PoolNames names = PoolNames.of(pool);
-        boolean users = PoolTls.isWanted(pool) && pool.getSpec().getTls().secretRef() != null;
+        boolean users = PoolTls.isWanted(pool) && PoolTls.of(pool).secretRef() != null;
         return new ObservedTls(
                 cached(names.memberCertificate(), context),
                 users

@@ -6,7 +6,9 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.FunctionApplier;
 import dev.tepui.operator.apply.PoolApplier;
+import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.failure.ExplainedException;
+import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -14,7 +16,6 @@ import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.observe.ObservedCredentials;
-import dev.tepui.operator.plan.access.AccessPlan;
 import dev.tepui.operator.plan.access.CredentialsPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.TenantStatusOf;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 public final class ClientAccess {
     /** The API server silently drops unknown fields. */
     private static final String OLD_DEFINITIONS =
-            "the installed CRDs are older than the operator and lack spec.authentication, which new pools require."
+            "the installed CRDs are older than the operator and lack spec.authentication, which open pools require."
                     + " Apply the CRDs of the operator's chart";
 
     private final AccessObserver observer;
@@ -57,9 +58,12 @@ public final class ClientAccess {
         this.defaultAuthentication = ofNewPools;
     }
 
-    /** Returns true if the default was applied to the spec of a new pool, which must then be reconciled again. */
-    boolean tryApplyDefaultAuthentication(StoragePool pool, Context<StoragePool> context) {
-        Optional<String> authentication = AccessPlan.initialAuthentication(pool, defaultAuthentication);
+    /** Returns true if the spec lacked the mode of an open pool, which must then be reconciled again. */
+    boolean tryRecordOpenMode(StoragePool pool, Context<StoragePool> context) {
+        Optional<String> given = AccessObserver.settings(pool, context)
+                .filter(secret -> secret.hasOwnerReferenceFor(pool))
+                .map(secret -> AccessSecret.fileIn(secret).authentication());
+        Optional<String> authentication = AuthenticationMode.toRecord(pool, given, defaultAuthentication);
         authentication
                 .filter(value -> PoolApplier.trySetAuthentication(pool, value, context.getClient()))
                 .map(value -> context.getClient().resource(pool).get())

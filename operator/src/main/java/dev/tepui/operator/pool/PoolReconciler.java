@@ -174,7 +174,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             statusApplier.write(pool, PoolStatusOf.paused(pool, clock.instant()), context);
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
         }
-        if (access.tryApplyDefaultAuthentication(pool, context)) {
+        if (access.tryRecordOpenMode(pool, context)) {
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
         }
         Optional<DesiredCells> cells = DesiredCells.initialCells(pool);

@@ -7,8 +7,8 @@ import dev.tepui.crd.v1alpha1.RefusedClient;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.observe.ObservedPool;
-import dev.tepui.operator.plan.access.AccessPlan;
 import dev.tepui.operator.plan.access.KeyProblem;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -87,7 +87,7 @@ final class AccessStatusOf {
     /** @param status the result of {@link #compute} */
     static List<Fact> facts(StoragePool pool, PoolAccessStatus status, AccessOutcome outcome) {
         List<Fact> facts = new ArrayList<>();
-        facts.add(required(AccessPlan.authentication(pool), status));
+        facts.add(required(AuthenticationMode.of(pool), status));
         List<KeyProblem> problems = outcome.problemsIn(pool.getMetadata().getNamespace());
         if (!problems.isEmpty()) {
             facts.add(Fact.isTrue(

@@ -36,7 +36,14 @@ public record Notice(boolean warning, String reason, String message) {
             ConditionType.BACKUPS_VERIFIED,
             ConditionType.TERMINAL,
             ConditionType.ADVISORY);
+
+    /** The other reasons of their condition are no news. */
+    private static final Set<String> OPENED =
+            Set.of(ConditionReason.STRANGERS_PASS.value(), ConditionReason.NOBODY_LOOKS.value());
+
     private static final Set<String> WARNINGS = Set.of(
+                    ConditionReason.STRANGERS_PASS,
+                    ConditionReason.NOBODY_LOOKS,
                     ConditionReason.NAME_IN_USE,
                     ConditionReason.REJECTED,
                     ConditionReason.DELETION_PROTECTED,
@@ -112,8 +119,8 @@ public record Notice(boolean warning, String reason, String message) {
     /** The notices for the conditions that changed. The same reason in several conditions is reported once. */
     static List<Notice> between(List<Condition> before, List<Condition> after) {
         return after.stream()
-                .filter(condition ->
-                        REPORTED.stream().anyMatch(type -> type.value().equals(condition.getType())))
+                .filter(condition -> OPENED.contains(condition.getReason())
+                        || REPORTED.stream().anyMatch(type -> type.value().equals(condition.getType())))
                 .filter(condition -> hasChanged(before, condition))
                 .map(condition -> new Notice(
                         WARNINGS.contains(condition.getReason()), condition.getReason(), condition.getMessage()))

@@ -96,6 +96,16 @@ class MetricsTest {
                 .isEqualTo(Map.of("shop/default", 1.0, "lab/default", 0.0, "new/default", 0.0));
     }
 
+    @Test
+    void shouldReportOpenPools() {
+        StoragePool open = pool("shop", "True");
+        open.getSpec().setAuthentication("Observe");
+
+        ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(open, pool("new", null)));
+
+        assertThat(scrapePools("tepui.operator.pool.open")).isEqualTo(Map.of("shop/default", 1.0, "new/default", 0.0));
+    }
+
     private Map<String, Double> scrapePools() {
         return scrapePools("tepui.operator.pool.ready");
     }

@@ -42,7 +42,7 @@ public enum ConditionType {
      * table serves without the items that it had there; absent otherwise.
      */
     TABLES_RECOVERED("TablesRecovered"),
-    /** Whether traffic is encrypted and certificates are valid; absent if the pool's spec does not enable TLS. */
+    /** Whether traffic is encrypted and certificates are valid; absent if the pool's spec disables TLS. */
     TLS_READY("TLSReady"),
     /** Whether the pools of all other regions are configured and respond; absent if the pool's spec names none. */
     REGIONS_REACHABLE("RegionsReachable"),

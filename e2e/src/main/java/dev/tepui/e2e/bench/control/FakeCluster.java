@@ -129,7 +129,7 @@ final class FakeCluster implements AutoCloseable {
             try {
                 StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
                 for (String namespace : namespaces) {
-                    FakePool pool = opened(new FakePool(network + "." + pools.size(), namespace));
+                    FakePool pool = opened(new FakePool(network + "." + pools.size(), namespace, client));
                     pools.put(namespace, pool);
                     hosts.append(pool.hosts());
                 }

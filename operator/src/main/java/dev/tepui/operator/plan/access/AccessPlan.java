@@ -1,16 +1,13 @@
 package dev.tepui.operator.plan.access;
 
-import dev.tepui.crd.v1alpha1.Authentication;
-import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.desired.AccessFile;
 import dev.tepui.operator.desired.AccessSecret;
-import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.observe.ObservedAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -50,7 +47,7 @@ public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyPro
                 : SessionKeys.of(known.sessionKeys(), settings.flatMap(AccessSecret::sessionKeysSince), second, random);
         ClientKeys clients = ClientKeys.of(observed, known.allKeys(), random);
         AccessFile file = new AccessFile(
-                authentication(observed.pool()),
+                AuthenticationMode.of(observed.pool()),
                 clients.keys().stream().filter(key -> key.account() == null).toList(),
                 sessions.keys(),
                 observed.issuer()
@@ -59,26 +56,5 @@ public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyPro
                 clients.keys().stream().filter(key -> key.account() != null).toList());
         return new AccessPlan(
                 clients.filled(), AccessSecret.of(observed.pool(), file, sessions.since()), clients.problems());
-    }
-
-    /**
-     * The pool's authentication mode. It defaults to Observe, which admits all clients, as pools did before the field
-     * existed.
-     */
-    public static String authentication(StoragePool pool) {
-        return Objects.requireNonNullElse(pool.getSpec().getAuthentication(), Authentication.OBSERVE);
-    }
-
-    /**
-     * The mode that the operator writes into the spec of a new pool that specifies none. A bootstrapped pool already
-     * has clients, which a different default must not lock out.
-     *
-     * @param ofNewPools the default mode for new pools
-     */
-    public static Optional<String> initialAuthentication(StoragePool pool, String ofNewPools) {
-        boolean silent = pool.getSpec().getAuthentication() == null;
-        return silent && !Member.areBootstrapped(pool) && !Authentication.OBSERVE.equals(ofNewPools)
-                ? Optional.of(ofNewPools)
-                : Optional.empty();
     }
 }

@@ -6,7 +6,6 @@ import dev.tepui.operator.certificate.CertificateRotation;
 import dev.tepui.operator.certificate.Identity;
 import dev.tepui.operator.certificate.RegionIdentity;
 import dev.tepui.operator.desired.PeersFile;
-import dev.tepui.operator.naming.Annotations;
 import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,12 +83,10 @@ public record PeerPlan(PeersFile file, Map<String, String> problems) {
 
     /** Whether the certificate that other regions see can be kept. */
     public static boolean suits(StoragePool pool, RegionIdentity identity, Instant now) {
-        return TlsPlan.isUpToDate(
-                identity.certificate().certificate(),
-                identity.ca(),
-                namesOf(pool),
-                Annotations.certificatesRequestedAt(pool).filter(time -> !time.isAfter(now)),
-                now);
+        return IssuedCertificate.in(identity.certificate().certificate())
+                .filter(found -> found.isIssuedByAny(identity.ca().trusted()) && found.hasNames(namesOf(pool)))
+                .filter(found -> !found.isDue(IssuedCertificate.RENEWED_AFTER, pool, now))
+                .isPresent();
     }
 
     /** The certificate names by which peers identify the region, regardless of its address. */

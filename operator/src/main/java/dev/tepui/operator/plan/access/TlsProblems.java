@@ -26,7 +26,7 @@ public final class TlsProblems {
 
     /** @param api the data of the Secret with the API certificate; empty if it does not exist */
     public static List<String> missing(StoragePool pool, Map<String, String> api) {
-        if (!PoolTls.isWanted(pool) || pool.getSpec().getTls().secretRef() == null) {
+        if (!PoolTls.isWanted(pool) || PoolTls.of(pool).secretRef() == null) {
             return List.of();
         }
         String secret = "Secret " + PoolNames.apiCertificate(pool) + ", which spec.tls.secretRef names, ";

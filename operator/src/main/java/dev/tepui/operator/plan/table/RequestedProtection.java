@@ -11,6 +11,7 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedTable;
@@ -124,7 +125,7 @@ public final class RequestedProtection {
             causes.add("The pool does not encrypt its files. " + remedy("set spec.encryption")
                     + ", or remove spec.sseSpecification.");
         }
-        if (policy && !Authentication.REQUIRED.equals(pool.getSpec().getAuthentication())) {
+        if (policy && !Authentication.REQUIRED.equals(AuthenticationMode.of(pool))) {
             causes.add("The pool does not enforce policies. " + remedy("set spec.authentication: Required")
                     + ", or remove the resource policy.");
         }

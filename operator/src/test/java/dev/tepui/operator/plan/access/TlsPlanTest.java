@@ -53,15 +53,10 @@ class TlsPlanTest {
         members = MemberTls.begin(certificates.member("default", TlsPlan.namesOfMembers(pool)), false);
     }
 
-    private TlsPlan plan(Identity api, Instant now) {
+    private TlsPlan plan(Instant now) {
         ObservedTls found = new ObservedTls(
-                Optional.of(CertificateSecret.of(pool, "default-member-tls", members.data())),
-                Optional.ofNullable(api)
-                        .map(identity -> CertificateSecret.of(
-                                pool,
-                                "default-tls",
-                                CertificateRotation.begin(identity).data())));
-        return TlsPlan.of(responding(used(members)), found, ca, now);
+                Optional.of(CertificateSecret.of(pool, "default-member-tls", members.data())), Optional.empty());
+        return TlsPlan.of(responding(used(members)), found, now);
     }
 
     private ObservedPool responding(String tls) {
@@ -102,42 +97,34 @@ class TlsPlanTest {
     }
 
     private Identity issued() {
-        return certificates.server(ca.current(), "default", TlsPlan.namesOfApi(pool));
+        return certificates.server(ca.current(), "default", ApiCertificatePlan.names(pool));
     }
 
     @Test
-    void shouldLeaveGoodCertificatesAlone() {
-        TlsPlan plan = plan(issued(), NOW.plus(Duration.ofDays(89)));
-        assertThat(plan.issue()).isFalse();
-        assertThat(plan.step()).isEmpty();
-    }
-
-    @Test
-    void shouldReplaceCertificatesThatAreOldLackANameOrHaveAnotherIssuer() {
-        assertThat(plan(issued(), NOW.plus(Duration.ofDays(90))).issue()).isTrue();
-        assertThat(plan(issued(), NOW.plus(Duration.ofDays(90))).step()).contains(MemberTls.Step.TRUST_NEXT);
-        assertThat(plan(null, NOW).issue()).isTrue();
-        assertThat(plan(certificates.server(certificates.ca(), "default", TlsPlan.namesOfApi(pool)), NOW)
-                        .issue())
-                .isTrue();
-        Identity before = issued();
-        pool.getSpec().setTls(new PoolTls(true, null, List.of("*.example.com"), null));
-        assertThat(plan(before, NOW).issue()).isTrue();
+    void shouldReplaceTheCertificateWhenItIsOld() {
+        assertThat(plan(NOW.plus(Duration.ofDays(89))).step()).isEmpty();
+        assertThat(plan(NOW.plus(Duration.ofDays(90))).step()).contains(MemberTls.Step.TRUST_NEXT);
     }
 
     /** A request applies only once, because the new certificates are newer than the request. */
     @Test
-    void shouldReplaceCertificatesOnRequest() {
+    void shouldReplaceTheCertificateOnRequest() {
         pool.getMetadata().setAnnotations(Map.of(REQUESTED_AT, "2026-12-24T14:00:00+01:00"));
-        assertThat(plan(issued(), NOW).issue()).as("not yet").isFalse();
-        TlsPlan asked = plan(issued(), NOW.plus(Duration.ofHours(2)));
-        assertThat(asked.issue()).isTrue();
-        assertThat(asked.step()).contains(MemberTls.Step.TRUST_NEXT);
+        assertThat(plan(NOW).step()).as("not yet").isEmpty();
+        assertThat(plan(NOW.plus(Duration.ofHours(2))).step()).contains(MemberTls.Step.TRUST_NEXT);
 
         pool.getMetadata().setAnnotations(Map.of(REQUESTED_AT, "2026-12-24T12:00:00Z"));
-        assertThat(plan(issued(), NOW.plus(Duration.ofHours(2))).issue()).isFalse();
+        assertThat(plan(NOW.plus(Duration.ofHours(2))).step()).isEmpty();
         pool.getMetadata().setAnnotations(Map.of(REQUESTED_AT, "soon"));
-        assertThat(plan(issued(), NOW.plus(Duration.ofHours(2))).issue()).isFalse();
+        assertThat(plan(NOW.plus(Duration.ofHours(2))).step()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTlsWhenTheSpecOmitsIt() {
+        pool.getSpec().setTls(null);
+
+        assertThat(plan(NOW).step()).isEmpty();
+        assertThat(plan(NOW).isMounted(pool)).isTrue();
     }
 
     @Test
@@ -164,7 +151,7 @@ class TlsPlanTest {
 
         assertThat(TlsPlan.isSettled(open, responding(used(open), zones))).isTrue();
         assertThat(TlsPlan.isSettled(open, responding(plainly, zones))).isFalse();
-        pool.getSpec().setTls(null);
+        pool.getSpec().setTls(new PoolTls(false, null, null, null));
         assertThat(TlsPlan.isSettled(open, responding(plainly, zones)))
                 .as("during the rollback")
                 .isTrue();
