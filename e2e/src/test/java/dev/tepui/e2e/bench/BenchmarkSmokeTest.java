@@ -131,7 +131,10 @@ class BenchmarkSmokeTest {
     @Test
     void shouldMeasureSecurityCosts() throws IOException {
         assertThat(report(Size.SECURITY_SMOKE))
-                .contains("| signatures | PutItem |", "| + encryption at rest | PutItem |", "| + TLS | PutItem |");
+                .contains(
+                        "| signatures | PutItem |",
+                        "| + encryption at rest | PutItem |",
+                        "| + TLS for clients | PutItem |");
     }
 
     @Slow

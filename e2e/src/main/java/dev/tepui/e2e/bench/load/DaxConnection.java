@@ -7,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A connection that speaks the DAX protocol like the DAX client for Java: each response is one frame. */
 final class DaxConnection extends Connection {
-    private static final byte[] HANDSHAKE =
-            new CborBytes().text("J7yne5G").number(1).nil().map(0).number(0).toBytes();
+    private static final int AUTHORIZE = 1489122155;
 
     /**
      * The header holds the length including the header, a flag for whether another frame follows, and three unused
@@ -26,13 +25,18 @@ final class DaxConnection extends Connection {
         super(address, false);
     }
 
-    /** The first request follows the handshake in the same packet. */
+    /** The first request follows the handshake and the signature in the same packet. */
     @Override
     void send(byte[] request, long from) throws IOException {
         byte[] all = request;
         if (!handshakeDone) {
-            all = ByteBuffer.allocate(HANDSHAKE.length + request.length)
-                    .put(HANDSHAKE)
+            CborBytes handshake =
+                    new CborBytes().text("J7yne5G").number(1).nil().map(0).number(0);
+            byte[] opening = RequestSigner.DEFAULT
+                    .signConnection(handshake.number(1).number(AUTHORIZE))
+                    .toBytes();
+            all = ByteBuffer.allocate(opening.length + request.length)
+                    .put(opening)
                     .put(request)
                     .array();
             handshakeDone = true;

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
  * @param operation the DynamoDB operation
  * @param itemsRead the number of items in each response
  * @param refusal an error type that does not fail the measurement; null if there is none
- * @param signer the request signer; null if the target does not authenticate clients
+ * @param signer the request signer; every request is signed, so that the client does the same work for all targets
  * @param body the function that builds the JSON of the n-th request
  */
 public record Workload(
@@ -37,11 +37,6 @@ public record Workload(
     private static final int TRANSACTION_PUTS = 3;
     private static final int SCANNED = 25;
 
-    /** A placeholder signature, so that a request has the headers that an SDK sends. */
-    private static final String UNSIGNED = "X-Amz-Date: 20260101T000000Z\r\n"
-            + "Authorization: AWS4-HMAC-SHA256 Credential=bench/20260101/us-east-1/dynamodb/aws4_request,"
-            + " SignedHeaders=host, Signature=0\r\n";
-
     /** Few enough that each segment has a full page of items in the smallest table. */
     private static final int SCAN_SEGMENTS = 4;
 
@@ -55,10 +50,10 @@ public record Workload(
     }
 
     public Workload(String name, String operation, int itemsRead, String rejection, LongFunction<String> body) {
-        this(name, operation, itemsRead, rejection, null, body);
+        this(name, operation, itemsRead, rejection, RequestSigner.DEFAULT, body);
     }
 
-    /** Returns this workload signed with an access key. */
+    /** Returns this workload signed with another access key. */
     public Workload signedBy(RequestSigner key) {
         return new Workload(name, operation, itemsRead, refusal, key, body);
     }
@@ -187,7 +182,7 @@ public record Workload(
         String target = "DynamoDB_20120810." + operation;
         byte[] head = ("POST / HTTP/1.1\r\nHost: dynamodb\r\nContent-Type: application/x-amz-json-1.0\r\n"
                         + "X-Amz-Target: " + target + "\r\n"
-                        + (signer == null ? UNSIGNED : signer.headers(target, json))
+                        + signer.headers(target, json)
                         + "Content-Length: " + json.length + "\r\n\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
         byte[] request = new byte[head.length + json.length];

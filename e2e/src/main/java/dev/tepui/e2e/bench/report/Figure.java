@@ -25,8 +25,8 @@ public enum Figure {
     RESTART_P99("Rolling restart: write p99 in ms"),
     RESTART_LONGEST("Rolling restart: slowest write in ms"),
     RESTART_ERRORS("Rolling restart: failed writes"),
-    SECURE_READS("Reads/s with authentication, encryption and TLS ÷ plain", Bound.atLeast(0.75)),
-    SECURE_WRITES("Writes/s with authentication, encryption and TLS ÷ plain"),
+    SECURE_READS("Reads/s with encryption at rest and TLS for clients ÷ default", Bound.atLeast(0.75)),
+    SECURE_WRITES("Writes/s with encryption at rest and TLS for clients ÷ default"),
     TRANSACTIONS("Transactions of three puts/s"),
     TRANSACTION_CPU("CPU of a transaction of three puts ÷ PutItem", Bound.atMost(3.5));
 

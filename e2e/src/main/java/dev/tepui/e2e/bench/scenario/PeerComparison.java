@@ -182,13 +182,12 @@ public final class PeerComparison {
     private void measureSecurePool() throws IOException {
         Dataset orders = Dataset.orders(size.items().getFirst()).named("peer-orders");
         Contender plain = running(report.tepui).orElseThrow(() -> new IOException("the plain pool is not running"));
-        Workload get = SecurityLevel.client(Workload.getEventual(customers));
+        Workload get = Workload.getEventual(customers);
         plain.takeTurn(() -> new PeerRun(plain.target(), size, report.tepui).saturate(get, READS));
         Target pool = targets.tepui(SecurityLevel.TLS);
-        Contender.Client client =
-                new Contender.Client(SecurityLevel.client(put), SecurityLevel.client(getStrong), null);
+        Contender.Client client = new Contender.Client(put, getStrong, null);
         warmUp(new ReplicatedTarget(pool, null), client, report.tepui, run -> {
-            DatasetLoader loader = new DatasetLoader(pool, SecurityLevel::client);
+            DatasetLoader loader = new DatasetLoader(pool);
             for (Dataset data : List.of(customers, orders)) {
                 loader.create(data);
                 loader.fill(data, 0);
@@ -196,8 +195,8 @@ public final class PeerComparison {
             report.addSizing(run.saturate(client.put(), SECURE_WRITES));
             report.addSizing(run.saturate(client.getStrong(), READS));
             report.addSizing(run.saturate(get, READS));
-            report.addSizing(run.saturate(SecurityLevel.client(Workload.batchGet(customers)), SHORT));
-            report.addSizing(run.saturate(SecurityLevel.client(Workload.query(orders)), SHORT));
+            report.addSizing(run.saturate(Workload.batchGet(customers), SHORT));
+            report.addSizing(run.saturate(Workload.query(orders), SHORT));
         });
         try (Contender secure = contenders.removeLast()) {
             for (int round = 0; round < Measurement.ROUNDS; round++) {

@@ -39,11 +39,11 @@ public final class SecurityCosts {
         Dataset orders = Dataset.orders(size.items().getFirst()).named("protected");
         for (SecurityLevel protection : SecurityLevel.values()) {
             try (Target target = targets.tepui(protection)) {
-                DatasetLoader loading = new DatasetLoader(target, SecurityLevel::client);
+                DatasetLoader loading = new DatasetLoader(target);
                 loading.create(orders);
                 loading.fill(orders, 0);
                 for (Workload workload : List.of(Workload.getEventual(orders), Workload.put(orders))) {
-                    measure(target, SecurityLevel.client(workload));
+                    measure(target, workload);
                 }
             }
         }

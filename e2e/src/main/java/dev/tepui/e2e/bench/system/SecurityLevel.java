@@ -1,11 +1,9 @@
 package dev.tepui.e2e.bench.system;
 
 import dev.tepui.e2e.bench.load.RequestSigner;
-import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.pool.SelfSignedCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,16 +11,19 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The security features enabled on the members. Each level includes the previous ones. */
 public enum SecurityLevel {
     OPEN("none"),
     SIGNATURES("signatures"),
+    /** What the operator gives a pool by default. Its clients connect without TLS. */
+    DEFAULT("+ mTLS between members"),
     ENCRYPTION("+ encryption at rest"),
-    TLS("+ TLS");
+    TLS("+ TLS for clients");
 
-    private static final String KEY_ID = "AKIABENCHMARK";
-    private static final String SECRET = "a-secret-of-forty-characters-as-AWS-has-";
+    private static final int HOSTS = 254;
     private static final int PLAIN_PORT = 8000;
     private static final int TLS_PORT = 8443;
 
@@ -41,23 +42,25 @@ public enum SecurityLevel {
         return this == TLS ? TLS_PORT : PLAIN_PORT;
     }
 
-    /**
-     * Signs a workload with an access key, even at levels that do not verify it, so that all clients do the same work.
-     */
-    public static Workload client(Workload workload) {
-        return workload.signedBy(new RequestSigner(KEY_ID, SECRET));
+    /** The environment of a pool's members for their addresses, which {@code settings} override. */
+    Function<List<String>, Map<String, String>> with(Map<String, String> settings, Path directory) {
+        return addresses -> {
+            Map<String, String> environment = prepare(directory, addresses);
+            environment.putAll(settings);
+            return environment;
+        };
     }
 
     /**
      * Writes the files that members need into a directory, and returns the environment variables that point to them.
      */
-    Map<String, String> prepare(Path directory, List<String> addresses) {
-        Map<String, String> environment = new TreeMap<>(Map.of("TEPUI_GROUPS", "1"));
+    private Map<String, String> prepare(Path directory, List<String> addresses) {
+        Map<String, String> environment = new TreeMap<>();
         if (compareTo(SIGNATURES) >= 0) {
-            environment.put(
-                    "TEPUI_ACCESS_FILE", write(directory.resolve("access.json"), """
+            environment.put("TEPUI_ACCESS_FILE", write(directory.resolve("access.json"), """
                     {"authentication": "Required", "keys": [{"id": "%s", "secret": "%s"}]}
-                    """.formatted(KEY_ID, SECRET)));
+                    """.formatted(
+                            RequestSigner.KEY_ID, RequestSigner.SECRET)));
         }
         if (compareTo(ENCRYPTION) >= 0) {
             byte[] key = new byte[32];
@@ -66,9 +69,12 @@ public enum SecurityLevel {
             environment.put(
                     "TEPUI_ENCRYPTION_DIR", directory.resolve("encryption").toString());
         }
-        if (this == TLS) {
-            List<String> names =
-                    addresses.stream().map(address -> "ip:" + address).toList();
+        if (compareTo(DEFAULT) >= 0) {
+            // The whole subnet, for the members that a pool adds later.
+            String subnet = addresses.getFirst().replaceFirst("[0-9]+$", "");
+            List<String> names = IntStream.rangeClosed(1, HOSTS)
+                    .mapToObj(host -> "ip:" + subnet + host)
+                    .toList();
             String certificate = SelfSignedCertificate.createIn(directory.resolve("tls"), names)
                     .toString();
             environment.put("TEPUI_TLS_DIR", certificate);
@@ -79,8 +85,11 @@ public enum SecurityLevel {
 
     private static String write(Path file, String content) {
         try {
-            Files.createDirectories(file.getParent());
-            Files.write(file, content.getBytes(StandardCharsets.UTF_8));
+            // Running members read it while another one starts.
+            if (!Files.exists(file)) {
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, content);
+            }
             return file.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

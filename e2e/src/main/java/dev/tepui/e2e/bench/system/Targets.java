@@ -158,7 +158,7 @@ public final class Targets implements AutoCloseable {
         return target(protection.title(), () -> {
             Path directory = work.resolve(protection.name());
             StandalonePool pool = StandalonePool.start(
-                    project, directory, 3, memberOptions(), addresses -> protection.prepare(directory, addresses));
+                    project, directory, 3, memberOptions(), protection.with(Map.of("TEPUI_GROUPS", "1"), directory));
             List<InetSocketAddress> addresses = pool.addresses().stream()
                     .map(address -> new InetSocketAddress(address.getAddress(), protection.port()))
                     .toList();
@@ -170,8 +170,8 @@ public final class Targets implements AutoCloseable {
     public ReplicatedTarget restartableTepui(Variant variant) {
         List<String> options = memberOptions(variant.checkout());
         Path directory = work.resolve("restartable-" + restartablePools++);
-        StandalonePool pool =
-                StandalonePool.start(variant.checkout(), directory, 3, options, addresses -> variant.environment());
+        StandalonePool pool = StandalonePool.start(
+                variant.checkout(), directory, 3, options, variant.security().with(variant.environment(), directory));
         Target target = new Target(THREE_MEMBERS, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
         return new ReplicatedTarget(target, member -> {
             pool.restart(member, variant.checkout(), options);
@@ -181,7 +181,9 @@ public final class Targets implements AutoCloseable {
 
     /** A new pool of three members whose admin API and credentials are accessible. The caller closes it. */
     public StandalonePool sinkPool() {
-        return StandalonePool.start(project, work.resolve("sinks"), 3, memberOptions());
+        Path directory = work.resolve("sinks");
+        return StandalonePool.start(
+                project, directory, 3, memberOptions(), SecurityLevel.DEFAULT.with(Map.of(), directory));
     }
 
     /** Like {@link #sinkPool}, with one group, of the first of the {@link #variants} if there is one. */
@@ -217,8 +219,13 @@ public final class Targets implements AutoCloseable {
         List<String> options = optionsOf.apply(variant.checkout());
         Map<String, String> environment = new HashMap<>(variant.environment());
         environment.putAll(settings);
+        Path directory = work.resolve(name);
         StandalonePool pool = StandalonePool.start(
-                variant.checkout(), work.resolve(name), members, options, addresses -> environment);
+                variant.checkout(),
+                directory,
+                members,
+                options,
+                variant.security().with(environment, directory));
         return new ManagedPool(pool, variant.checkout(), options);
     }
 
@@ -227,7 +234,8 @@ public final class Targets implements AutoCloseable {
         List<String> options = memberOptions(variant.checkout());
         Path directory = work.resolve("disks-" + restartablePools++);
         PodVolumes volumes = new PodVolumes(directory);
-        StandalonePool members = StandalonePool.prepare(directory, 3, addresses -> variant.environment());
+        StandalonePool members =
+                StandalonePool.prepare(directory, 3, variant.security().with(variant.environment(), directory));
         VolumePool pool =
                 new VolumePool(variant.title(), new ManagedPool(members, variant.checkout(), options), volumes);
         try {
@@ -299,7 +307,11 @@ public final class Targets implements AutoCloseable {
 
     /** Two joined pools of one member each, without added latency between them. The caller closes them. */
     public JoinedPools regions() {
-        return JoinedPools.start(project, work.resolve("regions"), 1, memberOptions());
+        Path directory = work.resolve("regions");
+        // A single member has no traffic with others to encrypt.
+        Map<String, String> access =
+                SecurityLevel.SIGNATURES.with(Map.of(), directory).apply(List.of());
+        return JoinedPools.start(project, directory, 1, memberOptions(), access);
     }
 
     /** A pool with the given memory per member; a shared pool keeps a pod's memory settings. */
@@ -324,8 +336,9 @@ public final class Targets implements AutoCloseable {
     private Target pool(String name, int members, List<String> options, Map<String, String> environment) {
         List<String> all =
                 Stream.concat(memberOptions().stream(), options.stream()).toList();
-        StandalonePool pool =
-                StandalonePool.start(project, work.resolve("tepui-" + members), members, all, addresses -> environment);
+        Path directory = work.resolve("tepui-" + members);
+        StandalonePool pool = StandalonePool.start(
+                project, directory, members, all, SecurityLevel.DEFAULT.with(environment, directory));
         return new Target(name, pool.addresses(), pool.processes(), pool.startUp(), pool::close);
     }
 

@@ -13,14 +13,16 @@ class VariantTest {
     @Test
     void shouldDefaultToThisCheckoutWithOneGroup() {
         assertThat(Variant.parse("", project))
-                .isEqualTo(new Variant("", project, Map.of("TEPUI_GROUPS", "1", "TEPUI_WARM_UP_SECONDS", "2")));
+                .isEqualTo(new Variant(
+                        "", project, SecurityLevel.DEFAULT, Map.of("TEPUI_GROUPS", "1", "TEPUI_WARM_UP_SECONDS", "2")));
     }
 
     @Test
     void shouldParseACheckoutAndSettings() {
-        Variant variant = Variant.parse("../before,TEPUI_GROUPS=3,JAVA_TOOL_OPTIONS=-Da=b", project);
+        Variant variant = Variant.parse("../before,open,TEPUI_GROUPS=3,JAVA_TOOL_OPTIONS=-Da=b", project);
 
         assertThat(variant.checkout().root()).isEqualTo(Path.of("/src/before"));
+        assertThat(variant.security()).isEqualTo(SecurityLevel.OPEN);
         assertThat(variant.environment())
                 .isEqualTo(Map.of("TEPUI_WARM_UP_SECONDS", "2", "TEPUI_GROUPS", "3", "JAVA_TOOL_OPTIONS", "-Da=b"));
     }
