@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.wire.http.BoundedRequest;
+import dev.tepui.storage.wire.http.HttpClients;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
@@ -37,9 +38,13 @@ public final class HttpPoster implements Poster, AutoCloseable {
 
     /** Creates the client; nothing is sent yet. */
     public HttpPoster(Vertx vertx) {
-        client = vertx.createHttpClient(
-                new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
-                new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(WAITING_MAX));
+        client = HttpClients.builder(
+                        vertx,
+                        new HttpClientOptions()
+                                .setConnectTimeout(CONNECT_MILLIS)
+                                .setKeepAliveTimeout(KEEP_ALIVE_SECONDS))
+                .with(new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(WAITING_MAX))
+                .build();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.wire.http.BoundedRequest;
+import dev.tepui.storage.wire.http.HttpClients;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -44,7 +45,7 @@ public final class OperatorConnection implements AutoCloseable {
         if (trust != null) {
             options.setTrustOptions(TrustOptions.wrap(trust));
         }
-        this.client = vertx.createHttpClient(options);
+        this.client = HttpClients.builder(vertx, options).build();
         this.prefix = url.toString().replaceAll("/+$", "");
         this.token = token;
     }

@@ -4,6 +4,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.region.RegionLink.UnreachableException;
 import dev.tepui.storage.pool.region.RegionPeers.Peer;
 import dev.tepui.storage.wire.http.BoundedRequest;
+import dev.tepui.storage.wire.http.HttpClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -87,8 +88,7 @@ final class RegionConnection implements AutoCloseable {
     }
 
     private static HttpClientAgent client(Vertx vertx, HttpClientOptions options, int connections) {
-        return vertx.httpClientBuilder()
-                .with(options)
+        return HttpClients.builder(vertx, options)
                 .with(new PoolOptions()
                         .setHttp1MaxSize(connections)
                         .setMaxLifetime(LIFE_SECONDS)
