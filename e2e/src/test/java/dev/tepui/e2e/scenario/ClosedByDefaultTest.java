@@ -47,7 +47,10 @@ class ClosedByDefaultTest {
         cluster.run("kubectl delete namespace --wait=false " + pool.namespace());
     }
 
-    /** Sends the requests of every API to one port, with and without TLS. */
+    /**
+     * Sends the requests of every API to one port, with and without TLS. The DynamoDB API takes any GET for a health
+     * check.
+     */
     private static void assertDenied(ForeignPod foreign, String address, int port, String namespace) {
         String tables = "/provisioning/v1/namespaces/" + namespace + "/pools/default/tables";
         for (String scheme : List.of("http", "https")) {
@@ -61,7 +64,7 @@ class ClosedByDefaultTest {
                             url + "/2018-06-01/runtime/invocation/next"))
                     .allSatisfy(request -> assertThat(foreign.curl(request))
                             .as(request)
-                            .matches("(?s).* (000|4..)")
+                            .matches("(?s)healthy: \\S+ +200|.* (000|4..)")
                             .doesNotContain("confidential"));
         }
     }

@@ -49,6 +49,8 @@ final class RealCluster implements AutoCloseable {
     /** The address at which pods reach the tests, unless the cluster has only IPv6. */
     static final String HOST = "10.111.0.254";
 
+    private static final String VERSION = "0.1.0";
+
     /** Three times as long as it usually takes. */
     private static final Duration START = Duration.ofSeconds(150);
     /** Only one cluster can run at a time, and another build may be using it. */
@@ -238,7 +240,21 @@ final class RealCluster implements AutoCloseable {
 
     /** Adds a tag to the storage node image on all nodes, as a target for upgrades. */
     void nameStorageNodeImage(String tag) {
-        run("e2e/kubernetes/node tag docker.io/tepui/storage-node:0.1.0 docker.io/tepui/storage-node:" + tag);
+        tag("storage-node", VERSION, tag);
+    }
+
+    /** Loads the images of another build, which have the same version as this one, under a tag. */
+    void loadImages(Path directory, String tag) {
+        for (String image : List.of("operator", "storage-node")) {
+            tag(image, VERSION, "present");
+            run("e2e/kubernetes/node load " + directory + "/*" + image + "*.tar");
+            tag(image, VERSION, tag);
+            tag(image, "present", VERSION);
+        }
+    }
+
+    private void tag(String image, String from, String to) {
+        run("e2e/kubernetes/node tag docker.io/tepui/%s:%s docker.io/tepui/%1$s:%s".formatted(image, from, to));
     }
 
     private void node(String action, String zone) {

@@ -44,6 +44,15 @@ final class ReleasedBinary {
         return new ProjectFiles(checkout);
     }
 
+    /** Like {@link #of}, and also builds the images of that commit in its {@code images/target/images}. */
+    static ProjectFiles withImages(String commit) {
+        ProjectFiles release = of(commit);
+        if (release.images().isEmpty()) {
+            SystemTool.run("make", "--directory=" + release.root(), "images", "TRAINING_SECONDS=1");
+        }
+        return release;
+    }
+
     private static void build(Path root, String commit, Path checkout) throws IOException {
         DirectoryTree.delete(checkout);
         Files.createDirectories(checkout);
