@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 
 /** Serves requests for credentials on the API port. Thread-safe. Non-blocking. */
 public interface CredentialEndpoint {
+    /** The header with the session token of a request. */
+    String SECURITY_TOKEN = "x-amz-security-token";
+
     /**
      * A response of the endpoint.
      *
@@ -31,8 +34,9 @@ public interface CredentialEndpoint {
      *
      * @param signer supplies the request's signer; call it only if the action needs one. Throws {@code ApiError} if the
      *     signer is denied
+     * @param sessionToken the session token that the request presents; null if there is none
      */
-    CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String requestId);
+    CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String sessionToken, String requestId);
 
     /** Responds in JSON to a container that sends its token in the Authorization header, which may be null. */
     CompletionStage<Response> respondToContainer(String authorization);

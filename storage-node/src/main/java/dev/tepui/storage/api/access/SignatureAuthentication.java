@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * error messages.
  */
 public final class SignatureAuthentication implements Authentication {
-    private static final String SECURITY_TOKEN = "x-amz-security-token";
+    private static final String SECURITY_TOKEN = CredentialEndpoint.SECURITY_TOKEN;
     private static final String BODY_HASH = "x-amz-content-sha256";
     private static final String AMAZON = "x-amz-";
     private static final String TARGET = "x-amz-target";

@@ -5,11 +5,13 @@ import static dev.tepui.storage.api.access.RoleServer.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
+import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,6 +29,8 @@ class DerivedSessionsTest {
             {`Version`: `2012-10-17`, `Statement`: {`Effect`: `Allow`, `Principal`: `*`, `Action`: `dynamodb:PutItem`,
              `Resource`: `*`, `Condition`: {`ForAllValues:StringEquals`:
               {`dynamodb:LeadingKeys`: `${aws:PrincipalTag/Customer}`}}}}""";
+
+    private static final long HALF_AN_HOUR = 1_800_000;
 
     private final RoleServer server = new RoleServer();
 
@@ -111,6 +115,71 @@ class DerivedSessionsTest {
         assertThat(assume(chaining, "shop.b", "&DurationSeconds=3601")).contains("role chaining");
         server.time.pass(900_000);
         assertThat(assume(chaining, "shop.b", "")).contains("<Code>ExpiredToken</Code>");
+    }
+
+    @Test
+    void shouldStartNoSessionAfterTheKeyThatBeganTheChainIsRevoked() {
+        TestSigner session = renewedTwice(BACKEND);
+
+        server.setKeys();
+        assertStartsNoSession(session);
+
+        server.setKeys(new StaticKey(BACKEND.accessKeyId(), "another secret", "shop", "backend"));
+        assertStartsNoSession(session);
+        server.time.pass(HALF_AN_HOUR);
+        assertThat(get(session)).contains("ExpiredTokenException");
+    }
+
+    @Test
+    void shouldStartNoSessionAfterTheTokenThatBeganTheChainIsRevoked() throws GeneralSecurityException {
+        String token = server.issueToken(3_600);
+        grant("shop:backend assume shop.a", "shop:a assume shop.a");
+        TestSigner first = logIn(token);
+        TestSigner third = session(assume(session(assume(first, "shop.a", "")), "shop.a", ""));
+
+        server.validTokens.remove(token);
+        server.time.pass(10_000);
+
+        assertStartsNoSession(first);
+        assertStartsNoSession(third);
+    }
+
+    @Test
+    void shouldExtendAChainOnlyUntilItsTokenExpires() throws GeneralSecurityException {
+        TestSigner session = renewedTwice(logIn(server.issueToken(3_600)));
+
+        TestSigner last = session(assume(session(assume(session, "shop.a", "")), "shop.a", ""));
+        JsonObject readOnly = new JsonObject(server.sts(last, "GetReadOnlySession", ""));
+
+        assertThat(readOnly.getString("Expiration")).isEqualTo("2027-01-15T09:30:10Z");
+        assertThat(get(last)).isEmpty();
+        server.time.pass(HALF_AN_HOUR);
+        assertThat(get(last)).contains("ExpiredTokenException");
+    }
+
+    /** Returns the second session of a chain, after the first has expired and half an hour before it expires. */
+    private TestSigner renewedTwice(TestSigner origin) {
+        grant("shop:backend assume shop.a", "shop:a assume shop.a", "shop:a read orders");
+        TestSigner first = session(assume(origin, "shop.a", ""));
+        server.time.pass(HALF_AN_HOUR);
+        TestSigner second = session(assume(first, "shop.a", ""));
+        server.time.pass(HALF_AN_HOUR);
+        assertThat(get(second)).isEmpty();
+        return second;
+    }
+
+    private void assertStartsNoSession(TestSigner session) {
+        assertThat(List.of(assume(session, "shop.a", ""), server.sts(session, "GetReadOnlySession", "")))
+                .allMatch(response -> response.contains("AccessDenied") && response.contains("has been revoked"));
+    }
+
+    private TestSigner logIn(String token) {
+        String response = server.sts(
+                ROOT,
+                "AssumeRoleWithWebIdentity",
+                "&RoleSessionName=test&RoleArn=arn:aws:iam::000000000000:role/serviceaccount&WebIdentityToken="
+                        + token);
+        return session(response.replace("WithWebIdentityResult", "Result"));
     }
 
     @ParameterizedTest

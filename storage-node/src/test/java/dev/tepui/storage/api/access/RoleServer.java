@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.access.sts.StsEndpoint;
+import dev.tepui.storage.api.access.sts.TestIssuer;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.http.TestLog;
 import dev.tepui.storage.api.http.TestServer;
@@ -9,11 +10,11 @@ import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.provisioning.TokenReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class RoleServer implements AutoCloseable {
 
     /** What Kubernetes allows, as {@code NAMESPACE:NAME VERB RESOURCE}. */
     final Set<String> granted = ConcurrentHashMap.newKeySet();
+
+    /** The ServiceAccount tokens that Kubernetes accepts. */
+    final Set<String> validTokens = ConcurrentHashMap.newKeySet();
 
     final TestLog audit = new TestLog();
     final VirtualTime time = new VirtualTime();
@@ -53,7 +57,7 @@ final class RoleServer implements AutoCloseable {
         var authorizer = new RequestAuthorizer(
                 rights, () -> server.pool().current(), () -> server.pool().latest(), "us-east-1", this::now);
         var logins =
-                new StsEndpoint(() -> settings, TokenReviews.NONE, this::now, () -> poolVersion, authorizer.roles());
+                new StsEndpoint(() -> settings, token -> CompletableFuture.completedFuture(validTokens.contains(token)), this::now, () -> poolVersion, authorizer.roles());
         var parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), this::now),
@@ -78,6 +82,21 @@ final class RoleServer implements AutoCloseable {
                 new StaticKey(ROOT.accessKeyId(), ROOT.secret(), null, null),
                 new StaticKey(BACKEND.accessKeyId(), BACKEND.secret(), "shop", "backend"));
         settings = new AccessSettings(mode, keys, List.of(new SessionKey(1, new byte[32])), List.of());
+    }
+
+    /** Replaces the access keys. */
+    void setKeys(StaticKey... keys) {
+        settings = new AccessSettings(settings.mode(), List.of(keys), settings.sessionKeys(), settings.issuers());
+    }
+
+    /** Issues a valid token of the ServiceAccount {@code shop/backend}. */
+    String issueToken(long seconds) throws GeneralSecurityException {
+        TestIssuer issuer = TestIssuer.withEllipticCurve("one");
+        settings = new AccessSettings(
+                settings.mode(), settings.keys(), settings.sessionKeys(), List.of(TestIssuer.trusted(issuer)));
+        String token = issuer.token(TestIssuer.claims("shop", "backend", now() / 1_000 + seconds));
+        validTokens.add(token);
+        return token;
     }
 
     /** Sends a request to the token service, and returns the body of the response. */

@@ -2,6 +2,7 @@ package dev.tepui.storage.api.access.sts;
 
 import dev.tepui.storage.api.access.CredentialEndpoint.Response;
 import dev.tepui.storage.api.access.Roles;
+import dev.tepui.storage.api.access.sts.SessionChains.Term;
 import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
 import dev.tepui.storage.api.access.sts.StsException.Code;
 import dev.tepui.storage.model.identity.AccessSettings;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 record DerivedSessions(
         Supplier<AccessSettings> settings,
         SessionCredentials credentials,
+        SessionChains chains,
         Roles roles,
         LongSupplier epochMillis,
         PoolVersion poolVersion) {
@@ -28,7 +30,7 @@ record DerivedSessions(
     private static final long MILLIS = 1_000;
 
     /** Implements AssumeRole. Throws or fails with {@link StsException} or {@code ApiError}. */
-    CompletionStage<Response> assumeRole(StsForm form, Caller caller, String requestId) {
+    CompletionStage<Response> assumeRole(StsForm form, Caller caller, String sessionToken, String requestId) {
         SessionRequest request = SessionRequest.of(form, AssumeRole.PARAMETERS, poolVersion.get());
         long expiresMillis = epochMillis.getAsLong() + MILLIS * request.seconds();
         if (checksNothing()) {
@@ -37,21 +39,30 @@ record DerivedSessions(
             return CompletableFuture.completedFuture(new Response(200, body, StsEndpoint.OK, caller.principal()));
         }
         ServiceAccount session = AssumeRole.session(form, request, caller.principal(), roles);
-        Credentials begun = begin(session, SessionCredentials.SESSION_KEY, expiresMillis);
-        if (begun.token().length() > TOKEN_MAX_CHARACTERS) {
-            throw new StsException(
-                    Code.PACKED_POLICY_TOO_LARGE,
-                    "The session policy, the session tags and the chain of roles consume "
-                            + (100 * begun.token().length() / TOKEN_MAX_CHARACTERS + 1)
-                            + "% of the allotted space. Use a shorter policy or fewer tags");
-        }
-        return roles.permit(caller, session)
-                .thenApply(permitted -> new Response(
+        checkSize(session);
+        return chains.extend(caller.principal(), sessionToken, expiresMillis)
+                .thenCompose(term -> roles.permit(caller, session)
+                        .thenApply(permitted -> begin(session, SessionCredentials.SESSION_KEY, term)))
+                .thenApply(begun -> new Response(
                         200, StsResponses.assumedRole(begun, session, requestId), StsEndpoint.OK, session));
     }
 
+    /** The origin does not count, because the client cannot shorten it. */
+    private void checkSize(ServiceAccount session) {
+        int characters = begin(session, SessionCredentials.SESSION_KEY, new Term(SessionOrigin.UNKNOWN, 0))
+                .token()
+                .length();
+        if (characters > TOKEN_MAX_CHARACTERS) {
+            throw new StsException(
+                    Code.PACKED_POLICY_TOO_LARGE,
+                    "The session policy, the session tags and the chain of roles consume "
+                            + (100 * characters / TOKEN_MAX_CHARACTERS + 1)
+                            + "% of the allotted space. Use a shorter policy or fewer tags");
+        }
+    }
+
     /** Starts a session with the caller's permissions to read. It responds like the endpoint for containers. */
-    Response readOnly(Principal caller) {
+    CompletionStage<Response> readOnly(Principal caller, String sessionToken) {
         if (checksNothing()) {
             throw new StsException(
                     Code.ACCESS_DENIED,
@@ -62,19 +73,20 @@ record DerivedSessions(
                     Code.ACCESS_DENIED, "A read-only session needs valid credentials that are not read-only");
         }
         long expiresMillis = epochMillis.getAsLong() + MILLIS * SessionRequest.SESSION_MAX_SECONDS;
-        Credentials begun = begin(caller, Principal.READ_ONLY_KEY, expiresMillis);
-        return new Response(200, StsResponses.ofContainer(begun), StsEndpoint.OK, caller);
+        return chains.extend(caller, sessionToken, expiresMillis)
+                .thenApply(term -> begin(caller, Principal.READ_ONLY_KEY, term))
+                .thenApply(begun -> new Response(200, StsResponses.ofContainer(begun), StsEndpoint.OK, caller));
     }
 
     private boolean checksNothing() {
         return settings.get().mode() == AccessSettings.Mode.NONE;
     }
 
-    private Credentials begin(Principal who, String keyPrefix, long expiresMillis) {
+    private Credentials begin(Principal who, String keyPrefix, Term term) {
         if (!poolVersion.supports(PoolFeature.ROLE_SESSIONS)) {
             throw new StsException(Code.INVALID_ACTION, PoolFeature.ROLE_SESSIONS.rejection());
         }
         credentials.requireKey();
-        return credentials.begin(who, keyPrefix, expiresMillis);
+        return credentials.begin(who, keyPrefix, term);
     }
 }

@@ -76,6 +76,16 @@ final class IdentityTokenVerifier {
         return bearer(claims, issuer);
     }
 
+    /** Whether {@link #check} accepts the token. */
+    boolean isValid(String token) {
+        try {
+            check(token);
+            return true;
+        } catch (StsException rejected) {
+            return false;
+        }
+    }
+
     private static StsException invalid(String message) {
         return new StsException(Code.INVALID_IDENTITY_TOKEN, message);
     }

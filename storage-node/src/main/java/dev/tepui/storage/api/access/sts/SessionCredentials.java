@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access.sts;
 import dev.tepui.storage.api.access.PrincipalCodec;
 import dev.tepui.storage.api.access.Roles;
 import dev.tepui.storage.api.access.Sessions;
+import dev.tepui.storage.api.access.sts.SessionChains.Term;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.AccessSettings;
@@ -34,8 +35,8 @@ import javax.crypto.spec.SecretKeySpec;
  * </pre>
  *
  * <p>The session of version 1 is a ServiceAccount with its own role. Version 2 needs pool version 15, and has any
- * {@linkplain PrincipalCodec principal} and the expiry time. Each token is encrypted with its own key, derived from its
- * salt, so that no nonce is reused.
+ * {@linkplain PrincipalCodec principal} and the expiry time. Both end with the {@link SessionOrigin}, which earlier
+ * releases ignore. Each token is encrypted with its own key, derived from its salt, so that no nonce is reused.
  */
 final class SessionCredentials implements Sessions {
     private static final int OF_WEB_IDENTITY = 1;
@@ -66,6 +67,9 @@ final class SessionCredentials implements Sessions {
     /** @param followsNamespace whether the session moves to its namespace's account when that becomes a tenant */
     private record Opened(byte[] key, Session session, boolean followsNamespace) {}
 
+    /** The origin is separate, because it is too large to cache. */
+    private record Contents(Opened opened, SessionOrigin origin) {}
+
     private final Supplier<AccessSettings> settings;
     private final Roles roles;
     private final SecureRandom random = new SecureRandom();
@@ -90,27 +94,25 @@ final class SessionCredentials implements Sessions {
      *
      * @param followsNamespace whether the client has left the choice of the account to the pool
      */
-    Credentials begin(Principal.ServiceAccount who, long expiresMillis, boolean followsNamespace) {
+    Credentials begin(Principal.ServiceAccount who, Term term, boolean followsNamespace) {
         String id = newId(SESSION_KEY);
         BinaryWriter session = new BinaryWriter(256)
                 .putString(id)
                 .putString(who.account().qualify(who.namespace()))
                 .putString(who.name())
                 .putString(who.session())
-                .putLong(expiresMillis)
+                .putLong(term.expiresMillis())
                 .putOptionalString(who.sessionPolicy())
                 // Earlier releases neither write nor read this.
                 .putBoolean(followsNamespace && !who.account().isTenant());
-        return seal(OF_WEB_IDENTITY, id, session.toByteArray(), expiresMillis);
+        return seal(OF_WEB_IDENTITY, id, session, term);
     }
 
     /** Issues credentials for any principal, whose access key ID begins with the prefix. */
-    Credentials begin(Principal who, String keyPrefix, long expiresMillis) {
+    Credentials begin(Principal who, String keyPrefix, Term term) {
         String id = newId(keyPrefix);
-        byte[] session = PrincipalCodec.put(new BinaryWriter(256), who, id)
-                .putLong(expiresMillis)
-                .toByteArray();
-        return seal(OF_ANY_PRINCIPAL, id, session, expiresMillis);
+        BinaryWriter session = PrincipalCodec.put(new BinaryWriter(256), who, id).putLong(term.expiresMillis());
+        return seal(OF_ANY_PRINCIPAL, id, session, term);
     }
 
     /** Issues credentials that identify no principal, for a pool that checks none. */
@@ -118,7 +120,7 @@ final class SessionCredentials implements Sessions {
         return new Credentials(newId(SESSION_KEY), newId(""), newId(""), expiresMillis);
     }
 
-    private Credentials seal(int version, String id, byte[] session, long expiresMillis) {
+    private Credentials seal(int version, String id, BinaryWriter session, Term term) {
         SessionKey key = settings.get().sessionKeys().get(0);
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -127,13 +129,13 @@ final class SessionCredentials implements Sessions {
                 .putInt(key.number())
                 .putRaw(salt)
                 .toByteArray();
-        byte[] sealed = crypt(Cipher.ENCRYPT_MODE, key, head, session);
+        byte[] sealed = crypt(Cipher.ENCRYPT_MODE, key, head, term.origin().appendTo(session).toByteArray());
         String token = Base64.getEncoder()
                 .encodeToString(new BinaryWriter(head.length + sealed.length)
                         .putRaw(head)
                         .putRaw(sealed)
                         .toByteArray());
-        return new Credentials(id, secretOf(key, token), token, expiresMillis);
+        return new Credentials(id, secretOf(key, token), token, term.expiresMillis());
     }
 
     private String newId(String prefix) {
@@ -148,10 +150,11 @@ final class SessionCredentials implements Sessions {
     public Optional<Session> open(String accessKeyId, String token) {
         Opened known = opened.get(token);
         if (known == null || !isValid(known.key())) {
-            known = read(token);
-            if (known == null) {
+            Contents contents = read(token);
+            if (contents == null) {
                 return Optional.empty();
             }
+            known = contents.opened();
             if (opened.size() >= OPEN_MAX) {
                 opened.clear();
             }
@@ -165,6 +168,12 @@ final class SessionCredentials implements Sessions {
                 .filter(session -> session.principal().accessKeyId().equals(accessKeyId));
     }
 
+    /** Empty if the token is invalid. */
+    Optional<Term> termOf(String token) {
+        return Optional.ofNullable(read(token))
+                .map(contents -> new Term(contents.origin(), contents.opened().session().expiresMillis()));
+    }
+
     /** Retiring a key of the pool ends all sessions that were issued with it. */
     private boolean isValid(byte[] key) {
         for (SessionKey present : settings.get().sessionKeys()) {
@@ -176,7 +185,7 @@ final class SessionCredentials implements Sessions {
     }
 
     /** Null if the token is invalid. */
-    private Opened read(String token) {
+    private Contents read(String token) {
         byte[] bytes;
         try {
             bytes = Base64.getDecoder().decode(token);
@@ -195,9 +204,10 @@ final class SessionCredentials implements Sessions {
             if (session != null) {
                 BinaryReader in = new BinaryReader(session);
                 String secret = secretOf(key, token);
-                return bytes[0] == OF_WEB_IDENTITY
+                Opened known = bytes[0] == OF_WEB_IDENTITY
                         ? new Opened(key.key(), session(secret, in), in.remaining() > 0 && in.getBoolean())
                         : new Opened(key.key(), new Session(secret, PrincipalCodec.get(in), in.getLong()), false);
+                return new Contents(known, SessionOrigin.read(in));
             }
         }
         return null;

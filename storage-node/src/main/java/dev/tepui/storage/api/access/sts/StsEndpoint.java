@@ -50,13 +50,10 @@ public final class StsEndpoint implements CredentialEndpoint {
             Roles roles) {
         this.revocations = new TokenRevocations(reviews, epochMillis);
         this.credentials = new SessionCredentials(settings, roles);
-        this.derived = new DerivedSessions(settings, credentials, roles, epochMillis, poolVersion);
-        this.service = new TokenService(
-                new IdentityTokenVerifier(settings, epochMillis),
-                credentials,
-                epochMillis,
-                poolVersion,
-                roles::accountOf);
+        var tokens = new IdentityTokenVerifier(settings, epochMillis);
+        var chains = new SessionChains(settings, credentials, tokens, revocations);
+        this.derived = new DerivedSessions(settings, credentials, chains, roles, epochMillis, poolVersion);
+        this.service = new TokenService(tokens, credentials, epochMillis, poolVersion, roles::accountOf);
     }
 
     /** Resolves the sessions issued by this member and by all others. */
@@ -65,7 +62,7 @@ public final class StsEndpoint implements CredentialEndpoint {
     }
 
     @Override
-    public CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String requestId) {
+    public CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String sessionToken, String requestId) {
         Function<StsException, Response> rejection = rejected -> rejectionOf(rejected, null, requestId);
         try {
             StsForm form = StsForm.parse(body);
@@ -86,11 +83,11 @@ public final class StsEndpoint implements CredentialEndpoint {
                 case "AssumeRole" -> {
                     Caller caller = signer.get();
                     yield completedFuture(form)
-                            .thenCompose(same -> derived.assumeRole(form, caller, requestId))
+                            .thenCompose(same -> derived.assumeRole(form, caller, sessionToken, requestId))
                             .exceptionally(
                                     failure -> rejectionOf(Stages.unwrap(failure), caller.principal(), requestId));
                 }
-                case READ_ONLY -> completedFuture(readOnly(signer));
+                case READ_ONLY -> readOnly(signer, sessionToken);
                 case "GetCallerIdentity" -> {
                     Principal principal = signer.get().principal();
                     yield completedFuture(
@@ -105,14 +102,15 @@ public final class StsEndpoint implements CredentialEndpoint {
         }
     }
 
-    private Response readOnly(Supplier<Caller> signer) {
-        try {
-            return derived.readOnly(signer.get().principal());
-        } catch (StsException rejected) {
-            return containerRejection(rejected);
-        } catch (ApiError rejected) {
-            return containerRejection(new StsException(Code.ACCESS_DENIED, rejected.getMessage()));
-        }
+    private CompletionStage<Response> readOnly(Supplier<Caller> signer, String sessionToken) {
+        return completedFuture(signer)
+                .thenCompose(same -> derived.readOnly(signer.get().principal(), sessionToken))
+                .exceptionally(failure -> switch (Stages.unwrap(failure)) {
+                    case StsException rejected -> containerRejection(rejected);
+                    case ApiError rejected ->
+                        containerRejection(new StsException(Code.ACCESS_DENIED, rejected.getMessage()));
+                    default -> throw new CompletionException(Stages.unwrap(failure));
+                });
     }
 
     /** An unauthenticated signer is omitted, so that the request counts as a failed login. */

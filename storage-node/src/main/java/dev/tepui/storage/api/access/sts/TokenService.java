@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.access.sts;
 
 import dev.tepui.storage.api.access.sts.IdentityTokenVerifier.Bearer;
+import dev.tepui.storage.api.access.sts.SessionChains.Term;
 import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
 import dev.tepui.storage.api.access.sts.StsException.Code;
 import dev.tepui.storage.model.identity.Account;
@@ -62,8 +63,8 @@ final class TokenService {
                     "Not authorized to perform sts:AssumeRoleWithWebIdentity: the role of " + who.user() + " is "
                             + who.roleArn());
         }
-        return begin(
-                who, bearer, Math.min(request.seconds(), SessionRequest.SESSION_MAX_SECONDS), role.equals(ANY_ROLE));
+        long seconds = Math.min(request.seconds(), SessionRequest.SESSION_MAX_SECONDS);
+        return begin(who, bearer, term(token, seconds), role.equals(ANY_ROLE));
     }
 
     /** Starts a session from a token alone, with default settings. */
@@ -73,7 +74,7 @@ final class TokenService {
                 new Principal.ServiceAccount(bearer.namespace(), bearer.serviceAccount(), CONTAINER, null, null)
                         .in(accounts.apply(bearer.namespace())),
                 bearer,
-                SessionRequest.SESSION_MAX_SECONDS,
+                term(token, SessionRequest.SESSION_MAX_SECONDS),
                 true);
     }
 
@@ -82,8 +83,11 @@ final class TokenService {
         return tokens.check(token);
     }
 
-    private Login begin(Principal.ServiceAccount who, Bearer bearer, long seconds, boolean followsNamespace) {
-        Credentials begun = credentials.begin(who, epochMillis.getAsLong() + MILLIS * seconds, followsNamespace);
-        return new Login(begun, who, bearer);
+    private Term term(String token, long seconds) {
+        return new Term(SessionOrigin.ofToken(token), epochMillis.getAsLong() + MILLIS * seconds);
+    }
+
+    private Login begin(Principal.ServiceAccount who, Bearer bearer, Term term, boolean followsNamespace) {
+        return new Login(credentials.begin(who, term, followsNamespace), who, bearer);
     }
 }

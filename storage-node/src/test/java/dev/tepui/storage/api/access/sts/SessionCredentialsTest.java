@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SessionCredentialsTest {
+    private static final SessionChains.Term TERM = new SessionChains.Term(SessionOrigin.UNKNOWN, 5);
     private static final SessionKey FIRST = key(1);
     private static final SessionKey SECOND = key(2);
     private static final SessionKey THIRD = key(3);
@@ -26,9 +27,9 @@ class SessionCredentialsTest {
 
     @Test
     void shouldMoveASessionToTheAccountThatItsNamespaceGetsLaterUnlessTheClientHasChosenOne() {
-        Credentials following = node.begin(WHO, 5, true);
-        Credentials chosen = node.begin(WHO, 5, false);
-        Credentials ofEarlierTenant = node.begin(WHO.in(new Account("222222222222")), 5, true);
+        Credentials following = node.begin(WHO, TERM, true);
+        Credentials chosen = node.begin(WHO, TERM, false);
+        Credentials ofEarlierTenant = node.begin(WHO.in(new Account("222222222222")), TERM, true);
         assertThat(accountOf(following)).isEqualTo(Account.OWNER);
 
         account = new Account("111111111111");
@@ -58,7 +59,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldBeValidOnEveryMember() {
-        Credentials credentials = node.begin(WHO, 5, false);
+        Credentials credentials = node.begin(WHO, TERM, false);
 
         assertThat(otherNode.open(credentials.accessKeyId(), credentials.token()))
                 .hasValueSatisfying(session -> {
@@ -73,8 +74,8 @@ class SessionCredentialsTest {
 
     @Test
     void shouldBelongToOneKeyId() {
-        Credentials one = node.begin(WHO, 5, false);
-        Credentials other = node.begin(WHO, 5, false);
+        Credentials one = node.begin(WHO, TERM, false);
+        Credentials other = node.begin(WHO, TERM, false);
 
         assertThat(other.token()).isNotEqualTo(one.token());
         assertThat(otherNode.open(one.accessKeyId(), other.token())).isEmpty();
@@ -82,8 +83,8 @@ class SessionCredentialsTest {
 
     @Test
     void shouldRejectForgedTokens() {
-        String token = node.begin(WHO, 5, false).token();
-        String id = node.begin(WHO, 5, false).accessKeyId();
+        String token = node.begin(WHO, TERM, false).token();
+        String id = node.begin(WHO, TERM, false).accessKeyId();
 
         for (int i = 0; i < token.length() - 2; i += 7) {
             char changed = token.charAt(i) == 'A' ? 'B' : 'A';
@@ -97,7 +98,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldSurviveOneKeyRotation() {
-        Credentials credentials = node.begin(WHO, 5, false);
+        Credentials credentials = node.begin(WHO, TERM, false);
 
         settings = with(SECOND, FIRST);
         assertThat(node.open(credentials.accessKeyId(), credentials.token())).isPresent();
@@ -107,7 +108,7 @@ class SessionCredentialsTest {
 
     @Test
     void shouldOmitSecretsFromToString() {
-        Credentials credentials = node.begin(WHO, 5, false);
+        Credentials credentials = node.begin(WHO, TERM, false);
 
         assertThat(credentials.toString()).doesNotContain(credentials.secret()).doesNotContain(credentials.token());
         assertThat(node.open(credentials.accessKeyId(), credentials.token()).toString())

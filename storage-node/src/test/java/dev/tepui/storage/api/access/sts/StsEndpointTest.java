@@ -60,6 +60,7 @@ class StsEndpointTest {
         return requests.respond(
                         form.getBytes(StandardCharsets.UTF_8),
                         () -> new Caller(new Principal.Root("AKIA"), null, null, true),
+                        null,
                         "request-1")
                 .toCompletableFuture()
                 .resultNow();
@@ -157,6 +158,7 @@ class StsEndpointTest {
                         () -> {
                             throw ApiError.accessDenied("x", "y", "z", "");
                         },
+                        null,
                         "request-1")
                 .toCompletableFuture()
                 .resultNow();
