@@ -62,6 +62,7 @@ spec:
           projected:
             sources:
               - serviceAccountToken:
-                  audience: tepui.dev
+                  # Only the pool at the endpoint's host accepts it; from another namespace: tepui.dev/default.NAMESPACE
+                  audience: tepui.dev/default
                   expirationSeconds: 3600
                   path: token

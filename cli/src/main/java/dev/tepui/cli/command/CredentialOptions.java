@@ -29,7 +29,7 @@ final class CredentialOptions {
 
     Credentials obtain(Cluster cluster, PoolRoute pool, PoolApi api) throws IOException, InterruptedException {
         return serviceAccount != null
-                ? Credentials.ofServiceAccount(cluster, serviceAccount, api)
+                ? Credentials.ofServiceAccount(cluster, serviceAccount, pool, api)
                 : Credentials.ofSecret(cluster, secret != null ? secret : pool.name() + "-credentials");
     }
 }

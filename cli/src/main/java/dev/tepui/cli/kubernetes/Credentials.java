@@ -3,6 +3,7 @@ package dev.tepui.cli.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.FailureText;
+import dev.tepui.crd.v1alpha1.TokenAudience;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,8 +19,6 @@ import java.util.Optional;
  * @param sessionToken null for an access key
  */
 public record Credentials(String accessKeyId, String secretAccessKey, String sessionToken) {
-    private static final String AUDIENCE = "tepui.dev";
-
     /** The minimum of Kubernetes. The token is exchanged at once, and the session lasts an hour. */
     private static final long TOKEN_SECONDS = 600;
 
@@ -44,15 +43,15 @@ public record Credentials(String accessKeyId, String secretAccessKey, String ses
                 value(secret, "AWS_SESSION_TOKEN").orElse(null));
     }
 
-    /** Starts a session with the permissions of a ServiceAccount. */
-    public static Credentials ofServiceAccount(Cluster cluster, String name, PoolApi api)
+    /** Starts a session with the permissions of a ServiceAccount, with a token that no other pool accepts. */
+    public static Credentials ofServiceAccount(Cluster cluster, String name, PoolRoute pool, PoolApi api)
             throws IOException, InterruptedException {
         String token = cluster.client()
                 .serviceAccounts()
                 .withName(name)
                 .tokenRequest(new TokenRequestBuilder()
                         .withNewSpec()
-                        .withAudiences(AUDIENCE)
+                        .withAudiences(TokenAudience.of(pool.name(), cluster.namespace()))
                         .withExpirationSeconds(TOKEN_SECONDS)
                         .endSpec()
                         .build())

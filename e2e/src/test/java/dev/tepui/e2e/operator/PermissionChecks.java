@@ -135,12 +135,13 @@ final class PermissionChecks {
                 metadata: {name: leaked}
                 spec: {serviceAccountName: leaked, containers: [{name: app, image: app}]}
                 """);
-        String audience = "\"audiences\": [\"tepui.dev\"]";
+        String audience = "\"audiences\": [\"tepui.dev/default\"]";
         String bound = token(
                 account,
                 audience + ", \"boundObjectRef\": {\"kind\": \"Pod\", \"apiVersion\": \"v1\", \"name\": \"leaked\"}");
         String unbound = token(account, audience);
         assertThat(isValid(bound)).isTrue();
+        assertThat(isValid(token(account, "\"audiences\": [\"tepui.dev\"]"))).isTrue();
         assertThat(isValid(token(account, ""))).as("a token for the API server").isFalse();
 
         operator.api().delete(pod);

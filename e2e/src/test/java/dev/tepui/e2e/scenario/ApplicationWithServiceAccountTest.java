@@ -115,7 +115,7 @@ class ApplicationWithServiceAccountTest {
     static String token(ServiceAccountResource account, long seconds) {
         TokenRequest request = new TokenRequestBuilder()
                 .withNewSpec()
-                .withAudiences("tepui.dev")
+                .withAudiences("tepui.dev/default")
                 .withExpirationSeconds(seconds)
                 .endSpec()
                 .build();

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param sessionKeys the keys from which session credentials are derived; all are valid, and new sessions use the first
  * @param issuers the issuers of ServiceAccount tokens
  * @param tenantKeys separate, because an earlier release would take them for the owner's keys
+ * @param audiences the token audiences that only this pool accepts, from every issuer
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,9 +27,10 @@ public record AccessFile(
         List<Key> keys,
         List<SessionKey> sessionKeys,
         List<Issuer> issuers,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Key> tenantKeys) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Key> tenantKeys,
+        List<String> audiences) {
     /** The settings of a pool that has no access file yet. */
-    public static final AccessFile NONE = new AccessFile(null, null, null, null, null);
+    public static final AccessFile NONE = new AccessFile(null, null, null, null, null, null);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -38,6 +40,7 @@ public record AccessFile(
         sessionKeys = sessionKeys == null ? List.of() : List.copyOf(sessionKeys);
         issuers = issuers == null ? List.of() : List.copyOf(issuers);
         tenantKeys = tenantKeys == null ? List.of() : List.copyOf(tenantKeys);
+        audiences = audiences == null ? List.of() : List.copyOf(audiences);
     }
 
     public List<Key> allKeys() {
@@ -81,7 +84,7 @@ public record AccessFile(
     /**
      * An issuer of ServiceAccount tokens.
      *
-     * @param audience the audience that tokens for the pool must have
+     * @param audience the audience that every pool accepts
      * @param keys the issuer's JSON Web Key Set
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

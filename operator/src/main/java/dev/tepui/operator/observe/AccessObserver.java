@@ -82,11 +82,9 @@ public final class AccessObserver {
         PoolNames names = PoolNames.of(pool);
         Optional<Secret> existing = settings(pool, context);
         List<Secret> credentials = new ArrayList<>(secrets(names.namespace(), Set.of(names.name()), context));
-        Map<String, String> accounts = new HashMap<>();
         for (ActiveTenant tenant : tenants) {
             credentials.addAll(secrets(tenant.tenancy().namespace(), tenant.aliases(), context));
-            accounts.put(tenant.tenancy().namespace(), tenant.account());
         }
-        return new ObservedAccess(pool, existing, credentials, issuer.get(context.getClient()), accounts);
+        return new ObservedAccess(pool, existing, credentials, issuer.get(context.getClient()), tenants);
     }
 }

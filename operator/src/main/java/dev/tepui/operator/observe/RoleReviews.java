@@ -63,12 +63,12 @@ public final class RoleReviews {
                 && Boolean.TRUE.equals(response.getStatus().getAllowed());
     }
 
-    /** Whether the API server accepts the token for that audience; throws as the client does when it is unavailable. */
-    public boolean isValid(String token, String audience) {
+    /** Whether the API server accepts the token for one of the audiences. Throws if it is unavailable. */
+    public boolean isValid(String token, List<String> audiences) {
         TokenReview review = new TokenReviewBuilder()
                 .withNewSpec()
                 .withToken(token)
-                .withAudiences(audience)
+                .withAudiences(audiences)
                 .endSpec()
                 .build();
         TokenReviewStatus status = client.tokenReviews().create(review).getStatus();

@@ -5,7 +5,6 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.AdminTokens;
 import dev.tepui.operator.observe.RoleReviews;
-import dev.tepui.operator.plan.access.AccessPlan;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -45,7 +44,7 @@ public class TokenReviewEndpoint {
         String token = tokenIn(request);
         return token.isEmpty()
                 ? MemberRequest.error(MemberRequest.UNPROCESSABLE, "Validation", "The body must be JSON with a token.")
-                : queue.respond(names, () -> List.of(reviews.isValid(token, AccessPlan.AUDIENCE)));
+                : queue.respond(names, () -> List.of(reviews.isValid(token, ClaimedAudiences.of(token))));
     }
 
     /** Empty if there is none. */

@@ -32,7 +32,8 @@ class AccessFileTest {
                         new Key("AKIA2", "s2", null, null, "77aa", null)),
                 List.of(sessionKey(2), sessionKey(1)),
                 List.of(new Issuer("https://kubernetes", "tepui.dev", new ObjectMapper().readTree("{\"keys\":[]}"))),
-                List.of(new Key("AKIA3", "s3", null, null, "90bc", "111111111111")));
+                List.of(new Key("AKIA3", "s3", null, null, "90bc", "111111111111")),
+List.of("tepui.dev/default.shop"));
     }
 
     @Test

@@ -39,7 +39,7 @@ class AccessGoldenTest {
         ObservedIssuer issuer =
                 new ObservedIssuer("https://kubernetes.default.svc", new ObjectMapper().readTree("{\"keys\": []}"));
         ObservedAccess observed =
-                new ObservedAccess(pool, Optional.empty(), credentials, Optional.of(issuer), Map.of());
+                new ObservedAccess(pool, Optional.empty(), credentials, Optional.of(issuer), List.of());
         Map<String, Object> outputs = new TreeMap<>();
         if (credentials.isEmpty()) {
             Secret made = ClientSecret.ofPool(pool, ClientSecret.Pair.random(bytes -> random(random, bytes)));

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  *  "keys": [{"id", "secret", "namespace", "serviceAccount"}],      both null for the account's own
  *  "tenantKeys": [{"account", "id", …}],                           separate, so that earlier releases ignore them
  *  "sessionKeys": [{"number", "key": base64}],
- *  "issuers": [{"issuer", "audience", "keys": JSON Web Key Set}]}
+ *  "issuers": [{"issuer", "audience", "keys": JSON Web Key Set}],
+ *  "audiences": [text]}                                            accepted from every issuer, besides its own
  * </pre>
  */
 final class AccessFile implements Supplier<AccessSettings> {
@@ -81,7 +82,9 @@ final class AccessFile implements Supplier<AccessSettings> {
                             .flatMap(List::stream)
                             .toList(),
                     each(json, "sessionKeys", AccessFile::sessionKey),
-                    each(json, "issuers", AccessFile::issuer));
+                    each(json, "issuers", issuer -> issuers(issuer, json.getJsonArray("audiences", new JsonArray()))).stream()
+                            .flatMap(List::stream)
+                            .toList());
         } catch (DecodeException | ClassCastException wrong) {
             // These exception messages may contain a secret.
             throw new IllegalArgumentException("the file does not have the expected JSON structure");
@@ -128,11 +131,14 @@ final class AccessFile implements Supplier<AccessSettings> {
         return new SessionKey(present(key.getInteger("number"), "number"), bytes);
     }
 
-    private static Issuer issuer(JsonObject issuer) {
-        return new Issuer(
-                required(issuer, "issuer"),
-                required(issuer, "audience"),
-                present(issuer.getJsonObject("keys"), "keys").encode());
+    /** The pool's own audience comes first, because the rejection of a token names it. */
+    private static List<Issuer> issuers(JsonObject issuer, JsonArray audiences) {
+        String name = required(issuer, "issuer");
+        String ofIssuer = required(issuer, "audience");
+        String keys = present(issuer.getJsonObject("keys"), "keys").encode();
+        return Stream.concat(audiences.stream().map(own -> present((String) own, "audiences")), Stream.of(ofIssuer))
+                .map(audience -> new Issuer(name, audience, keys))
+                .toList();
     }
 
     private static String required(JsonObject object, String name) {

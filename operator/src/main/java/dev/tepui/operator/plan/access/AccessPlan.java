@@ -3,6 +3,8 @@ package dev.tepui.operator.plan.access;
 import dev.tepui.operator.desired.AccessFile;
 import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.naming.AuthenticationMode;
+import dev.tepui.crd.v1alpha1.TokenAudience;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.ObservedAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * The plan for a pool's client authentication: the settings for the members, and the keys to generate for clients.
@@ -20,9 +23,6 @@ import java.util.function.IntFunction;
  * @param problems the Secrets that are invalid
  */
 public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyProblem> problems) {
-    /** The audience that tokens for a pool must have. Tokens for the API server are not accepted. */
-    public static final String AUDIENCE = "tepui.dev";
-
     /**
      * Plans the access settings.
      *
@@ -51,10 +51,22 @@ public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyPro
                 clients.keys().stream().filter(key -> key.account() == null).toList(),
                 sessions.keys(),
                 observed.issuer()
-                        .map(reported -> List.of(new AccessFile.Issuer(reported.issuer(), AUDIENCE, reported.keys())))
+                        .map(reported -> List.of(new AccessFile.Issuer(reported.issuer(), TokenAudience.ANY_POOL, reported.keys())))
                         .orElse(known.issuers()),
-                clients.keys().stream().filter(key -> key.account() != null).toList());
+                clients.keys().stream().filter(key -> key.account() != null).toList(),
+                audiences(observed));
         return new AccessPlan(
                 clients.filled(), AccessSecret.of(observed.pool(), file, sessions.since()), clients.problems());
+    }
+
+    /** One for each Service of the pool: its own, and those in the namespaces of its tenants. */
+    private static List<String> audiences(ObservedAccess observed) {
+        PoolNames pool = PoolNames.of(observed.pool());
+        Stream<String> ofTenants = observed.tenants().stream()
+                .flatMap(tenant -> tenant.aliases().stream()
+                        .map(alias -> TokenAudience.of(alias, tenant.tenancy().namespace())))
+                .sorted();
+        return Stream.concat(Stream.of(TokenAudience.of(pool.clientService(), pool.namespace())), ofTenants)
+                .toList();
     }
 }

@@ -49,13 +49,14 @@ record ClientKeys(List<Key> keys, List<FilledSecret> filled, List<KeyProblem> pr
      */
     static ClientKeys of(ObservedAccess observed, List<Key> known, IntFunction<byte[]> random) {
         StoragePool pool = observed.pool();
+        Map<String, String> accounts = observed.accounts();
         Map<String, Integer> counts = new HashMap<>();
         Map<String, Key> current = new LinkedHashMap<>();
         List<Key> earlier = new ArrayList<>();
         List<FilledSecret> filled = new ArrayList<>();
         List<KeyProblem> problems = new ArrayList<>();
         for (Secret secret : inOrder(observed.credentials(), known)) {
-            String account = observed.accounts().get(secret.getMetadata().getNamespace());
+            String account = accounts.get(secret.getMetadata().getNamespace());
             if (account != null && counts.merge(account, 1, Integer::sum) > TENANT_SECRETS_MAX) {
                 problems.add(new KeyProblem(
                         secret,

@@ -6,7 +6,11 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.AccessFile.Key;
 import dev.tepui.operator.desired.ClientSecret;
+import dev.tepui.operator.naming.PoolNames;
+import dev.tepui.operator.naming.Tenancy;
+import dev.tepui.operator.observe.ActiveTenant;
 import dev.tepui.operator.observe.ObservedAccess;
+import java.util.Set;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -35,7 +39,10 @@ class ClientKeysTest {
 
     private ClientKeys keys(List<Key> known, Secret... secrets) {
         Map<String, String> accounts = Map.of("team-a", "111111111111", "team-b", "222222222222");
-        var observed = new ObservedAccess(pool, Optional.empty(), List.of(secrets), Optional.empty(), accounts);
+        List<ActiveTenant> tenants = accounts.entrySet().stream()
+                .map(tenant -> new ActiveTenant(new Tenancy(PoolNames.of(pool), tenant.getKey()), tenant.getValue(), Set.of()))
+                .toList();
+        var observed = new ObservedAccess(pool, Optional.empty(), List.of(secrets), Optional.empty(), tenants);
         return ClientKeys.of(observed, known, bytes -> {
             byte[] made = new byte[bytes];
             random.nextBytes(made);

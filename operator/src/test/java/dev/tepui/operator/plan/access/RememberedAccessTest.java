@@ -29,7 +29,7 @@ class RememberedAccessTest {
     }
 
     private AccessPlan plan(StoragePool pool, Optional<RememberedAccess> remembered, Instant now) {
-        ObservedAccess observed = new ObservedAccess(pool, Optional.empty(), List.of(), Optional.empty(), Map.of());
+        ObservedAccess observed = new ObservedAccess(pool, Optional.empty(), List.of(), Optional.empty(), List.of());
         return AccessPlan.of(observed, remembered, now, count -> {
             byte[] bytes = new byte[count];
             random.nextBytes(bytes);

@@ -53,7 +53,7 @@ public record AccessSettings(Mode mode, List<StaticKey> keys, List<SessionKey> s
     }
 
     /**
-     * An OIDC issuer of ServiceAccount tokens.
+     * An OIDC issuer of ServiceAccount tokens. It has one entry for each audience that the pool accepts.
      *
      * @param issuer the claim {@code iss}
      * @param audience the claim {@code aud} that tokens for this pool have

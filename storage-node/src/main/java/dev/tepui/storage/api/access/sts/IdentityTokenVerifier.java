@@ -21,6 +21,7 @@ final class IdentityTokenVerifier {
     private static final int TOKEN_MAX_CHARACTERS = 20_000;
     private static final String SUBJECT = "system:serviceaccount:";
     private static final Pattern BASE64_URL = Pattern.compile("[A-Za-z0-9_-]*={0,2}");
+    private static final Pattern UNQUALIFIED = Pattern.compile("tepui\\.dev/[^.]+");
     private static final String MALFORMED = "The ID Token provided is not a valid JWT.";
     private static final long MILLIS = 1_000;
 
@@ -99,11 +100,24 @@ final class IdentityTokenVerifier {
         if (known.isEmpty()) {
             throw invalid("No OpenIDConnect provider found in your account for " + name);
         }
+        List<String> audiences = claims.getAudience().stream()
+                .map(audience -> qualified(audience, claims))
+                .toList();
         return known.stream()
-                .filter(issuer -> claims.getAudience().contains(issuer.audience()))
+                .filter(issuer -> audiences.contains(issuer.audience()))
                 .findFirst()
                 .orElseThrow(() -> invalid("Incorrect token audience: this pool accepts tokens for "
                         + known.get(0).audience()));
+    }
+
+    /** Like a host name, an audience without a namespace names a Service in the namespace of the client. */
+    private static String qualified(String audience, JWTClaimsSet claims) {
+        return audience != null
+                        && UNQUALIFIED.matcher(audience).matches()
+                        && claims.getClaim("kubernetes.io") instanceof Map<?, ?> kubernetes
+                        && kubernetes.get("namespace") instanceof String namespace
+                ? audience + "." + namespace
+                : audience;
     }
 
     private void checkSignature(Issuer issuer, Header header, String[] parts) {

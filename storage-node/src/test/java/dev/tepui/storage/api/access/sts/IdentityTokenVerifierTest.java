@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTokenVerifierTest {
@@ -47,6 +48,26 @@ class IdentityTokenVerifierTest {
 
     private static JsonObject claims() {
         return TestIssuer.claims("shop", "orders", NOW + 600);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop, tepui.dev/default,      true",
+        "shop, tepui.dev/default.shop, true",
+        "bank, tepui.dev/default.shop, true",
+        "bank, tepui.dev/default,      false",
+        "shop, tepui.dev/default.bank, false",
+        "shop, tepui.dev/other,        false"
+    })
+    void shouldAcceptOnlyTokensForTheServiceOfThisPool(String namespace, String audience, boolean isAccepted)
+            throws GeneralSecurityException {
+        var own = new AccessSettings.Issuer(
+                TestIssuer.NAME, "tepui.dev/default.shop", TestIssuer.trusted(second).keys());
+        settings = new AccessSettings(Mode.REQUIRED, List.of(), List.of(), List.of(own, TestIssuer.trusted(second)));
+
+        String token = second.token(TestIssuer.claims(namespace, "orders", NOW + 600).put("aud", audience));
+
+        assertThat(tokens.isValid(token)).isEqualTo(isAccepted);
     }
 
     @Test
