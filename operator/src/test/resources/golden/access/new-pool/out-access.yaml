@@ -1,4 +1,6 @@
-authentication: Required
+audiences:
+- tepui.dev/default.shop
+authentication: Observe
 issuers:
 - audience: tepui.dev
   issuer: https://kubernetes.default.svc

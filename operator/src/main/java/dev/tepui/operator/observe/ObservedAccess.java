@@ -28,7 +28,8 @@ public record ObservedAccess(
 
     /** The account IDs of the tenants, by namespace. */
     public Map<String, String> accounts() {
-        return tenants.stream().collect(Collectors.toMap(tenant -> tenant.tenancy().namespace(), ActiveTenant::account));
+        return tenants.stream()
+                .collect(Collectors.toMap(tenant -> tenant.tenancy().namespace(), ActiveTenant::account));
     }
 
     /** Returns a copy that includes a newly created Secret. */

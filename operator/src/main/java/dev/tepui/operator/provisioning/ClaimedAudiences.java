@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Chooses the audiences of a TokenReview. The member has already matched the token's audience to its pool, so the review
- * only has to detect a revocation.
+ * Chooses the audiences of a TokenReview. The member has already matched the token's audience to its pool, so the
+ * review only has to detect a revocation.
  */
 final class ClaimedAudiences {
     /** Never empty, because the API server would then accept the tokens for itself. */

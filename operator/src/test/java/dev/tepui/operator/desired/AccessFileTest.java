@@ -33,7 +33,7 @@ class AccessFileTest {
                 List.of(sessionKey(2), sessionKey(1)),
                 List.of(new Issuer("https://kubernetes", "tepui.dev", new ObjectMapper().readTree("{\"keys\":[]}"))),
                 List.of(new Key("AKIA3", "s3", null, null, "90bc", "111111111111")),
-List.of("tepui.dev/default.shop"));
+                List.of("tepui.dev/default.shop"));
     }
 
     @Test

@@ -82,7 +82,8 @@ final class AccessFile implements Supplier<AccessSettings> {
                             .flatMap(List::stream)
                             .toList(),
                     each(json, "sessionKeys", AccessFile::sessionKey),
-                    each(json, "issuers", issuer -> issuers(issuer, json.getJsonArray("audiences", new JsonArray()))).stream()
+                    each(json, "issuers", issuer -> issuers(issuer, json.getJsonArray("audiences", new JsonArray())))
+                            .stream()
                             .flatMap(List::stream)
                             .toList());
         } catch (DecodeException | ClassCastException wrong) {

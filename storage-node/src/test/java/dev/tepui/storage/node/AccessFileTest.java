@@ -51,9 +51,10 @@ class AccessFileTest {
                 .extracting(AccessSettings.SessionKey::number)
                 .containsExactly(2, 1);
         assertThat(settings.sessionKeys().getFirst().key()).hasSize(32).containsOnly(2);
-        assertThat(settings.issuers()).containsExactly(
-new Issuer("https://kubernetes", "tepui.dev/default.shop", "{\"keys\":[]}"),
-new Issuer("https://kubernetes", "tepui.dev", "{\"keys\":[]}"));
+        assertThat(settings.issuers())
+                .containsExactly(
+                        new Issuer("https://kubernetes", "tepui.dev/default.shop", "{\"keys\":[]}"),
+                        new Issuer("https://kubernetes", "tepui.dev", "{\"keys\":[]}"));
     }
 
     @Test

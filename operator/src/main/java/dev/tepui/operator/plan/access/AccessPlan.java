@@ -51,7 +51,8 @@ public record AccessPlan(List<FilledSecret> filled, Secret settings, List<KeyPro
                 clients.keys().stream().filter(key -> key.account() == null).toList(),
                 sessions.keys(),
                 observed.issuer()
-                        .map(reported -> List.of(new AccessFile.Issuer(reported.issuer(), TokenAudience.ANY_POOL, reported.keys())))
+                        .map(reported -> List.of(
+                                new AccessFile.Issuer(reported.issuer(), TokenAudience.ANY_POOL, reported.keys())))
                         .orElse(known.issuers()),
                 clients.keys().stream().filter(key -> key.account() != null).toList(),
                 audiences(observed));

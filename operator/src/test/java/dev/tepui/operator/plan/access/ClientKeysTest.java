@@ -10,7 +10,6 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ActiveTenant;
 import dev.tepui.operator.observe.ObservedAccess;
-import java.util.Set;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,8 @@ class ClientKeysTest {
     private ClientKeys keys(List<Key> known, Secret... secrets) {
         Map<String, String> accounts = Map.of("team-a", "111111111111", "team-b", "222222222222");
         List<ActiveTenant> tenants = accounts.entrySet().stream()
-                .map(tenant -> new ActiveTenant(new Tenancy(PoolNames.of(pool), tenant.getKey()), tenant.getValue(), Set.of()))
+                .map(tenant ->
+                        new ActiveTenant(new Tenancy(PoolNames.of(pool), tenant.getKey()), tenant.getValue(), Set.of()))
                 .toList();
         var observed = new ObservedAccess(pool, Optional.empty(), List.of(secrets), Optional.empty(), tenants);
         return ClientKeys.of(observed, known, bytes -> {

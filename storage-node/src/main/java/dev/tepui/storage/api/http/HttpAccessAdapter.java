@@ -76,7 +76,11 @@ final class HttpAccessAdapter {
                 unknownPeer(request),
                 action.find() ? action.group(1) : LOGIN,
                 requestId,
-                () -> logins.respond(form, () -> signer(request, form), request.getHeader(CredentialEndpoint.SECURITY_TOKEN), requestId));
+                () -> logins.respond(
+                        form,
+                        () -> signer(request, form),
+                        request.getHeader(CredentialEndpoint.SECURITY_TOKEN),
+                        requestId));
     }
 
     /** The signer of a credential request. Those that present a ServiceAccount token are unsigned. */

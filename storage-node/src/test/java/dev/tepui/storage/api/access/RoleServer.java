@@ -56,8 +56,12 @@ final class RoleServer implements AutoCloseable {
                 () -> poolVersion);
         var authorizer = new RequestAuthorizer(
                 rights, () -> server.pool().current(), () -> server.pool().latest(), "us-east-1", this::now);
-        var logins =
-                new StsEndpoint(() -> settings, token -> CompletableFuture.completedFuture(validTokens.contains(token)), this::now, () -> poolVersion, authorizer.roles());
+        var logins = new StsEndpoint(
+                () -> settings,
+                token -> CompletableFuture.completedFuture(validTokens.contains(token)),
+                this::now,
+                () -> poolVersion,
+                authorizer.roles());
         var parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), this::now),

@@ -23,14 +23,15 @@ record SessionChains(
 
     /**
      * Decides the term of a session that an authenticated signer starts. If the origin cannot be checked, as after its
-     * token has expired, the session ends with the signer's. Throws or fails with {@link StsException} if the origin has
-     * been revoked.
+     * token has expired, the session ends with the signer's. Throws or fails with {@link StsException} if the origin
+     * has been revoked.
      *
      * @param sessionToken the signer's; null if it has signed with an access key
      */
     CompletionStage<Term> extend(Principal signer, String sessionToken, long wantedMillis) {
         if (sessionToken == null) {
-            return completedFuture(new Term(key(signer.accessKeyId()).orElseThrow(SessionChains::revoked), wantedMillis));
+            return completedFuture(
+                    new Term(key(signer.accessKeyId()).orElseThrow(SessionChains::revoked), wantedMillis));
         }
         Term parent = credentials.termOf(sessionToken).orElseThrow(SessionChains::revoked);
         Term full = new Term(parent.origin(), wantedMillis);

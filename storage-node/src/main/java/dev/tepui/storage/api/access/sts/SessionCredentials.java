@@ -111,7 +111,8 @@ final class SessionCredentials implements Sessions {
     /** Issues credentials for any principal, whose access key ID begins with the prefix. */
     Credentials begin(Principal who, String keyPrefix, Term term) {
         String id = newId(keyPrefix);
-        BinaryWriter session = PrincipalCodec.put(new BinaryWriter(256), who, id).putLong(term.expiresMillis());
+        BinaryWriter session =
+                PrincipalCodec.put(new BinaryWriter(256), who, id).putLong(term.expiresMillis());
         return seal(OF_ANY_PRINCIPAL, id, session, term);
     }
 
@@ -129,7 +130,8 @@ final class SessionCredentials implements Sessions {
                 .putInt(key.number())
                 .putRaw(salt)
                 .toByteArray();
-        byte[] sealed = crypt(Cipher.ENCRYPT_MODE, key, head, term.origin().appendTo(session).toByteArray());
+        byte[] sealed = crypt(
+                Cipher.ENCRYPT_MODE, key, head, term.origin().appendTo(session).toByteArray());
         String token = Base64.getEncoder()
                 .encodeToString(new BinaryWriter(head.length + sealed.length)
                         .putRaw(head)
@@ -171,7 +173,8 @@ final class SessionCredentials implements Sessions {
     /** Empty if the token is invalid. */
     Optional<Term> termOf(String token) {
         return Optional.ofNullable(read(token))
-                .map(contents -> new Term(contents.origin(), contents.opened().session().expiresMillis()));
+                .map(contents ->
+                        new Term(contents.origin(), contents.opened().session().expiresMillis()));
     }
 
     /** Retiring a key of the pool ends all sessions that were issued with it. */

@@ -58,12 +58,11 @@ sealed interface SessionOrigin {
     default BinaryWriter appendTo(BinaryWriter out) {
         return switch (this) {
             case Unknown _ -> out.putByte(OF_UNKNOWN);
-            case Key(String id, String fingerprint) -> out.putByte(OF_KEY).putString(id).putString(fingerprint);
+            case Key(String id, String fingerprint) ->
+                out.putByte(OF_KEY).putString(id).putString(fingerprint);
             case Token(String text) ->
                 out.putByte(OF_TOKEN)
-                        .putList(
-                                List.of(text.split("\\.")),
-                                part -> out.putBytes(new Base64URL(part).decode()));
+                        .putList(List.of(text.split("\\.")), part -> out.putBytes(new Base64URL(part).decode()));
         };
     }
 
@@ -71,7 +70,10 @@ sealed interface SessionOrigin {
     static SessionOrigin read(BinaryReader in) {
         return switch (in.remaining() == 0 ? OF_UNKNOWN : in.getByte()) {
             case OF_KEY -> new Key(in.getString(), in.getString());
-            case OF_TOKEN -> new Token(String.join(".", in.getList(part -> Base64URL.encode(part.getBytes()).toString())));
+            case OF_TOKEN ->
+                new Token(String.join(
+                        ".",
+                        in.getList(part -> Base64URL.encode(part.getBytes()).toString())));
             default -> UNKNOWN;
         };
     }

@@ -62,7 +62,8 @@ public final class StsEndpoint implements CredentialEndpoint {
     }
 
     @Override
-    public CompletionStage<Response> respond(byte[] body, Supplier<Caller> signer, String sessionToken, String requestId) {
+    public CompletionStage<Response> respond(
+            byte[] body, Supplier<Caller> signer, String sessionToken, String requestId) {
         Function<StsException, Response> rejection = rejected -> rejectionOf(rejected, null, requestId);
         try {
             StsForm form = StsForm.parse(body);

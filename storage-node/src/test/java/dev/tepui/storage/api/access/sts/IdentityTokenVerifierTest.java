@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTokenVerifierTest {
@@ -62,10 +62,13 @@ class IdentityTokenVerifierTest {
     void shouldAcceptOnlyTokensForTheServiceOfThisPool(String namespace, String audience, boolean isAccepted)
             throws GeneralSecurityException {
         var own = new AccessSettings.Issuer(
-                TestIssuer.NAME, "tepui.dev/default.shop", TestIssuer.trusted(second).keys());
+                TestIssuer.NAME,
+                "tepui.dev/default.shop",
+                TestIssuer.trusted(second).keys());
         settings = new AccessSettings(Mode.REQUIRED, List.of(), List.of(), List.of(own, TestIssuer.trusted(second)));
 
-        String token = second.token(TestIssuer.claims(namespace, "orders", NOW + 600).put("aud", audience));
+        String token =
+                second.token(TestIssuer.claims(namespace, "orders", NOW + 600).put("aud", audience));
 
         assertThat(tokens.isValid(token)).isEqualTo(isAccepted);
     }
