@@ -99,9 +99,8 @@ spec:
               allowedMigrationSources:
                 description: "The DynamoDB tables that migrations may access with\
                   \ the members' AWS identity, as `region/table`. A final `*` matches\
-                  \ any rest, and an empty list allows none. Migrations with their\
-                  \ own Secret are not restricted. Defaults to all tables. A change\
-                  \ causes a rolling restart."
+                  \ any rest. Migrations with their own Secret are not restricted.\
+                  \ Defaults to none. A change causes a rolling restart."
                 items:
                   maxLength: 320
                   type: "string"
@@ -485,10 +484,11 @@ spec:
                 properties:
                   allowedLocations:
                     description: "The buckets (`bucket`) and folders (`bucket/folder`)\
-                      \ that imports and exports may use. Defaults to `*`, which is\
-                      \ every bucket that the pool can access. The backup prefixes\
-                      \ of all pools are always excluded. A change causes a rolling\
-                      \ restart."
+                      \ that imports and exports may use. `*` is every bucket that\
+                      \ the pool can access. Defaults to the folder `<namespace>.<pool>`\
+                      \ below the bucket's `prefix`, or to that directory of a volume.\
+                      \ The backup prefixes of all pools are always excluded. A change\
+                      \ causes a rolling restart."
                     items:
                       maxLength: 512
                       type: "string"

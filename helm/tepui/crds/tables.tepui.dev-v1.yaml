@@ -735,7 +735,8 @@ spec:
                           \ and `ca.crt`. It must be in the same namespace and have\
                           \ the label `tepui.dev/external-credentials: \"true\"`.\
                           \ Required with `endpoint` or `streamsEndpoint`. If omitted,\
-                          \ members use their own AWS identity."
+                          \ members use their own AWS identity, and the pool's `allowedMigrationSources`\
+                          \ must list the source."
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"

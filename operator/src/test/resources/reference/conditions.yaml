@@ -327,7 +327,7 @@ reasons:
     see: pools.md#kept-volumes
   Unrestricted:
     StoragePool: AWSAccessRestricted=False
-    action: Set the fields in the message. Without an AWS identity and an S3 object store, no action is needed.
+    action: Replace `*` in the fields that the message names with what your jobs use, or remove the fields.
     see: migration.md#restricting-sources
   Restricted:
     StoragePool: AWSAccessRestricted=True

@@ -1,6 +1,6 @@
 metadata:
   annotations:
-    tepui.dev/configuration-fingerprint: b42b842d3d3d870d
+    tepui.dev/configuration-fingerprint: 5bdd810fbc814df7
   labels:
     app.kubernetes.io/component: storage
     app.kubernetes.io/instance: default

@@ -18,6 +18,7 @@ metadata:
     uid: pool-uid
 data:
   TEPUI_ADMIN_TOKEN_FILE: /etc/tepui/admin/token
+  TEPUI_ALLOWED_MIGRATION_SOURCES: none
   TEPUI_DATA_DIR: /var/lib/tepui
   TEPUI_FORM: operator
   TEPUI_GROUPS: "3"

@@ -2,7 +2,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    tepui.dev/template-fingerprint: c607ccd4e3a59ff8
+    tepui.dev/template-fingerprint: 8bccacba23d1c4e6
   labels:
     app.kubernetes.io/component: storage
     app.kubernetes.io/instance: default
@@ -34,7 +34,7 @@ spec:
   template:
     metadata:
       annotations:
-        tepui.dev/configuration-fingerprint: 58159de090e78acf
+        tepui.dev/configuration-fingerprint: 61e30ecf85cbb1eb
       labels:
         app.kubernetes.io/component: storage
         app.kubernetes.io/instance: default

@@ -15,9 +15,9 @@ conditions:
   status: "False"
   type: AuthenticationRequired
 - lastTransitionTime: 2026-11-23T12:00:00Z
-  message: "If the members have an AWS identity, users of this pool can read what it can. Set spec.allowedMigrationSources."
+  message: "Some members have not been restarted with the restrictions, or run a release without them."
   observedGeneration: 2
-  reason: Unrestricted
+  reason: Updating
   status: "False"
   type: AWSAccessRestricted
 endpoint: http://default.shop.svc:8000

@@ -32,6 +32,7 @@ public record MigrationSource(
         @JsonPropertyDescription("A Secret with the keys `AWS_ACCESS_KEY_ID`, `AWS_SECRET_ACCESS_KEY`, and optionally"
                 + " `AWS_SESSION_TOKEN` and `ca.crt`. It must be in the same namespace and have the label"
                 + " `tepui.dev/external-credentials: \"true\"`. Required with `endpoint` or `streamsEndpoint`."
-                + " If omitted, members use their own AWS identity.")
+                + " If omitted, members use their own AWS identity, and the pool's `allowedMigrationSources` must"
+                + " list the source.")
         @Size(min = 1, max = 253)
         String credentialsSecretName) {}

@@ -22,7 +22,8 @@ public record PoolObjectStore(
         ObjectStoreClaim volumeClaim,
 
         @JsonPropertyDescription("The buckets (`bucket`) and folders (`bucket/folder`) that imports and exports may"
-                + " use. Defaults to `*`, which is every bucket that the pool can access. The backup prefixes"
+                + " use. `*` is every bucket that the pool can access. Defaults to the folder `<namespace>.<pool>`"
+                + " below the bucket's `prefix`, or to that directory of a volume. The backup prefixes"
                 + " of all pools are always excluded. A change causes a rolling restart.")
         @Size(min = 1, max = 50)
         List<String> allowedLocations,
@@ -59,7 +60,7 @@ public record PoolObjectStore(
         this(s3, volumeClaim, allowedLocations, null, null);
     }
 
-    /** An object store in which imports and exports may use every bucket. */
+    /** An object store in which imports and exports may use only the pool's own folder. */
     public PoolObjectStore(S3Bucket s3, ObjectStoreClaim volumeClaim) {
         this(s3, volumeClaim, null);
     }

@@ -189,8 +189,8 @@ public final class StoragePoolSpec {
     private String otlpEndpoint;
 
     @JsonPropertyDescription("The DynamoDB tables that migrations may access with the members' AWS identity, as"
-            + " `region/table`. A final `*` matches any rest, and an empty list allows none. Migrations with their own"
-            + " Secret are not restricted. Defaults to all tables. A change causes a rolling restart.")
+            + " `region/table`. A final `*` matches any rest. Migrations with their own Secret are not restricted."
+            + " Defaults to none. A change causes a rolling restart.")
     @Size(max = 100)
     private List<String> allowedMigrationSources;
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class AccessProcessTest {
     private static final String SECRETS = "/api/v1/namespaces/shop/secrets/";
+    private static final String MEMBERS = "/api/v1/namespaces/shop/configmaps/default-node";
+    private static final String LOCATIONS = "TEPUI_OBJECT_STORE_ALLOWED_LOCATIONS";
     private static final String MANIFEST = """
             apiVersion: tepui.dev/v1alpha1
             kind: StoragePool
@@ -129,6 +131,26 @@ class AccessProcessTest {
                         pool -> pool.at("/metadata/generation").equals(pool.at("/status/observedGeneration")));
         assertThat(access().at("/authentication").asText()).isEqualTo("Required");
         assertThat(api.get(POOL).get("spec").has("authentication")).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheLocationsOfAnUpgradedPoolUntilItsSpecOmitsThem() throws Exception {
+        api.apply(POOL, MANIFEST + "  objectStore: {s3: {bucket: backups}}\n");
+        operator.awaitReady(POOL);
+        awaitLocations("backups/shop.default");
+
+        // The ConfigMap as the earlier release writes it.
+        api.mergePatch(MEMBERS, "{\"data\":{\"%s\":null}}".formatted(LOCATIONS));
+        awaitLocations("*");
+        assertThat(api.get(POOL).at("/spec/objectStore/allowedLocations")).hasToString("[\"*\"]");
+
+        api.mergePatch(POOL, "{\"spec\":{\"objectStore\":{\"allowedLocations\":null}}}");
+        awaitLocations("backups/shop.default");
+    }
+
+    private void awaitLocations(String expected) {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> api.get(MEMBERS).path("data").path(LOCATIONS).asText(), expected::equals);
     }
 
     /** The operator reconciles the pool every second, and writes nothing if nothing has changed. */

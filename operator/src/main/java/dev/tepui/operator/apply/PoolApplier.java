@@ -189,6 +189,11 @@ public final class PoolApplier {
         return PodDryRun.rejection(wanted, Optional.ofNullable(existing), client);
     }
 
+    /** Applies a merge patch to the pool's spec. Returns false if the pool was modified concurrently. */
+    public static boolean tryPatchSpec(StoragePool pool, ObjectNode fields, KubernetesClient client) {
+        return new FieldEdit(Labels.OPERATOR, "spec", fields).tryWrite(pool, client);
+    }
+
     private static Optional<String> expand(VolumeSizePlan volumes, Context<StoragePool> context) {
         Optional<String> rejected = Optional.empty();
         for (PersistentVolumeClaim claim : volumes.expand()) {

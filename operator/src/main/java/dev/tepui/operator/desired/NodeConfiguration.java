@@ -95,9 +95,7 @@ final class NodeConfiguration {
                 .ifPresent(millis -> environment.put("TEPUI_SLOW_REQUEST_MILLIS", millis.toString()));
         Optional.ofNullable(pool.getSpec().getOtlpEndpoint())
                 .ifPresent(endpoint -> environment.put("TEPUI_OTLP_ENDPOINT", endpoint));
-        Optional.ofNullable(pool.getSpec().getAllowedMigrationSources())
-                .map(sources -> sources.isEmpty() ? "none" : String.join(",", sources))
-                .ifPresent(sources -> environment.put("TEPUI_ALLOWED_MIGRATION_SOURCES", sources));
+        environment.putAll(AllowedAccess.of(pool).environment());
         return environment;
     }
 

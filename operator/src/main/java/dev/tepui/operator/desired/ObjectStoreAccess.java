@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * report what is missing and pick it up once it exists.
  */
 final class ObjectStoreAccess {
-    private static final String VARIABLE = "TEPUI_OBJECT_STORE";
+    private static final String VARIABLE = AllowedAccess.STORE_VARIABLE;
     private static final String NAMESPACE = "{namespace}";
     private static final String DIRECTORY = "/var/lib/tepui-objects";
     private static final String DIRECTORY_PREFIX = "backups";
@@ -67,9 +67,6 @@ final class ObjectStoreAccess {
     static Map<String, String> environment(StoragePool pool) {
         PoolObjectStore store = pool.getSpec().getObjectStore();
         Map<String, String> environment = new TreeMap<>(environment(store, PoolNames.of(pool)));
-        if (store != null && store.allowedLocations() != null) {
-            environment.put(VARIABLE + "_ALLOWED_LOCATIONS", String.join(",", store.allowedLocations()));
-        }
         if (store != null && store.archiveIntervalSeconds() != null) {
             environment.put(
                     "TEPUI_ARCHIVE_SECONDS", store.archiveIntervalSeconds().toString());
@@ -78,14 +75,18 @@ final class ObjectStoreAccess {
     }
 
     /**
-     * The object store for the default pool of a namespace. Default pools share the store, so each is restricted to its
-     * own location unless the template lists locations. That name cannot collide with a backup prefix, because
+     * The listed locations, or else the pool's own folder. That name cannot collide with a backup prefix, because
      * namespace names contain no dot.
      */
+    static List<String> allowedLocations(PoolObjectStore store, PoolNames pool) {
+        String parent = Remote.of(store).map(Remote::folder).orElse("");
+        return Optional.ofNullable(store.allowedLocations())
+                .orElse(List.of(parent + pool.namespace() + "." + pool.name()));
+    }
+
+    /** The object store for the default pool of a namespace, with that namespace in its allowed locations. */
     static PoolObjectStore confined(PoolObjectStore template, String namespace) {
-        String parent = Remote.of(template).map(Remote::folder).orElse("");
-        List<String> locations = Optional.ofNullable(template.allowedLocations())
-                .orElse(List.of(parent + NAMESPACE + "." + PoolNames.DEFAULT_POOL));
+        List<String> locations = allowedLocations(template, new PoolNames(namespace, PoolNames.DEFAULT_POOL));
         return new PoolObjectStore(
                 template.s3(),
                 template.volumeClaim(),

@@ -177,6 +177,9 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         if (access.tryRecordOpenMode(pool, context)) {
             return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
         }
+        if (AllowedAccessUpgrader.tryUpgrade(pool, context)) {
+            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
+        }
         Optional<DesiredCells> cells = DesiredCells.initialCells(pool);
         if (cells.isPresent()) {
             if (PoolApplier.tryScale(pool, cells.get(), context.getClient())) {

@@ -2,9 +2,10 @@ package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
-import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
+import dev.tepui.operator.desired.AllowedAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,29 +16,30 @@ final class AwsAccessFact {
 
     private AwsAccessFact() {}
 
-    static Fact of(StoragePoolSpec spec, Collection<NodeStatus> members) {
-        PoolObjectStore store = spec.getObjectStore();
+    /** The fact according to the members that have responded; see {@link AllMembersCondition}. */
+    static Fact of(StoragePool pool, Collection<NodeStatus> members) {
+        AllowedAccess allowed = AllowedAccess.of(pool);
+        PoolObjectStore store = pool.getSpec().getObjectStore();
         boolean usesBuckets = store != null && store.volumeClaim() == null;
         List<String> open = new ArrayList<>();
-        if (allowsAll(spec.getAllowedMigrationSources())) {
+        if (allowed.migrationSources().contains(AllowedAccess.EVERYTHING)) {
             open.add("spec.allowedMigrationSources");
         }
-        if (usesBuckets && allowsAll(store.allowedLocations())) {
+        if (usesBuckets && allowed.locations().contains(AllowedAccess.EVERYTHING)) {
             open.add("spec.objectStore.allowedLocations");
         }
         if (!open.isEmpty()) {
             return Fact.isFalse(
                     TYPE,
                     ConditionReason.UNRESTRICTED,
-                    "If the members have an AWS identity, users of this pool can read what it can. Set "
+                    "If the members have an AWS identity, users of this pool can read what it can. Remove * from "
                             + String.join(" and ", open) + ".");
         }
-        boolean isEnforced = !members.isEmpty()
-                && members.stream()
-                        .map(NodeStatus::restrictions)
-                        .allMatch(reported -> reported != null
-                                && reported.migrationSources().equals(spec.getAllowedMigrationSources())
-                                && (!usesBuckets || reported.locations().equals(asFolders(store.allowedLocations()))));
+        boolean isEnforced = members.stream()
+                .map(NodeStatus::restrictions)
+                .allMatch(reported -> reported != null
+                        && reported.migrationSources().equals(allowed.migrationSources())
+                        && (!usesBuckets || reported.locations().equals(asFolders(allowed.locations()))));
         return isEnforced
                 ? Fact.isTrue(
                         TYPE, ConditionReason.RESTRICTED, "All members enforce the allowed sources and locations.")
@@ -45,10 +47,6 @@ final class AwsAccessFact {
                         TYPE,
                         ConditionReason.UPDATING,
                         "Some members have not been restarted with the restrictions, or run a release without them.");
-    }
-
-    private static boolean allowsAll(List<String> allowedOrNull) {
-        return allowedOrNull == null || allowedOrNull.contains("*");
     }
 
     private static List<String> asFolders(List<String> locations) {

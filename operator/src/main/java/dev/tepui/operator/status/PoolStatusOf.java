@@ -270,7 +270,7 @@ public final class PoolStatusOf {
         MemoryLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         HighAvailabilityFact.ofPool(observed, ready).ifPresent(facts::add);
         ObjectStoreFact.of(observed).ifPresent(facts::add);
-        facts.add(AwsAccessFact.of(observed.pool().getSpec(), observed.statuses()));
+        facts.add(AwsAccessFact.of(observed.pool(), observed.statuses()));
         facts.addAll(RecoveryFacts.of(observed, conditionsBefore(observed.pool())));
         EncryptionFact.of(observed).ifPresent(facts::add);
         TlsFact.of(observed, plan.tls()).ifPresent(facts::add);

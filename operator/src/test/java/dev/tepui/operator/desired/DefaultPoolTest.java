@@ -2,6 +2,7 @@ package dev.tepui.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.crd.v1alpha1.PoolAutoscaling;
@@ -85,8 +86,8 @@ class DefaultPoolTest {
     }
 
     private static String allowedIn(String template) {
-        return ObjectStoreAccess.environment(
-                        DefaultPool.of("shop", template("{}", List.of("a"), store(template)), List.of(), 3))
+        return AllowedAccess.of(DefaultPool.of("shop", template("{}", List.of("a"), store(template)), List.of(), 3))
+                .environment()
                 .get(ALLOWED);
     }
 
@@ -104,13 +105,14 @@ class DefaultPoolTest {
         assertThat(allowedIn("s3: {bucket: shared}\nallowedLocations: ['*']")).isEqualTo("*");
     }
 
-    /** An additional variable would restart the pool's members. */
     @Test
-    void shouldNotChangeTheEnvironmentOfAnExistingPool() {
+    void shouldAllowNoSourceAndOnlyTheOwnFolderInAPoolThatListsNone() {
         StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of(), 3);
+        pool.getMetadata().setName("orders");
         pool.getSpec().setObjectStore(store("s3: {bucket: shared}"));
 
-        assertThat(ObjectStoreAccess.environment(pool)).containsOnlyKeys("TEPUI_OBJECT_STORE");
+        assertThat(AllowedAccess.of(pool).environment())
+                .containsOnly(entry(ALLOWED, "shared/shop.orders"), entry("TEPUI_ALLOWED_MIGRATION_SOURCES", "none"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.tepui.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.admin.NodeStatus;
-import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ class AwsAccessFactTest {
 
     private static Fact fact(String spec, String... members) {
         return AwsAccessFact.of(
-                parse(spec, StoragePoolSpec.class),
+                parse("{'metadata': {'namespace': 'shop', 'name': 'orders'}, 'spec': " + spec + "}", StoragePool.class),
                 Stream.of(members)
                         .map(member -> parse(member, NodeStatus.class))
                         .toList());
@@ -30,9 +30,19 @@ class AwsAccessFactTest {
 
     @Test
     void shouldNameEachSettingThatIsUnrestricted() {
-        assertThat(fact("{}").message()).endsWith("Set spec.allowedMigrationSources.");
+        assertThat(fact("{'allowedMigrationSources': ['*']}").message())
+                .endsWith("Remove * from spec.allowedMigrationSources.");
         assertThat(fact(RESTRICTED.replace("files/shop", "*")).message())
-                .endsWith("Set spec.objectStore.allowedLocations.");
+                .endsWith("Remove * from spec.objectStore.allowedLocations.");
+    }
+
+    @Test
+    void shouldBeTrueByDefault() {
+        String member = "{'restrictions': {'migrationSources': [], 'locations': ['backups/shop.orders/']}}";
+
+        assertThat(fact("{'objectStore': {'s3': {'bucket': 'backups'}}}", member)
+                        .reason())
+                .isEqualTo(ConditionReason.RESTRICTED);
     }
 
     @Test
@@ -40,7 +50,6 @@ class AwsAccessFactTest {
         assertThat(fact(RESTRICTED, ENFORCING, ENFORCING).reason()).isEqualTo(ConditionReason.RESTRICTED);
 
         assertThat(Stream.of(
-                        fact(RESTRICTED),
                         fact(RESTRICTED, ENFORCING, "{}"),
                         fact(RESTRICTED, ENFORCING, ENFORCING.replace("Orders", "*")),
                         fact(RESTRICTED, ENFORCING, ENFORCING.replace("files/shop", "*"))))

@@ -66,7 +66,7 @@ import java.util.stream.Stream;
  * @param archiveBacklogBytes TEPUI_ARCHIVE_BACKLOG_BYTES: the maximum space on the data volume for changes that are not
  *     yet archived, default 0, which means a tenth of the volume
  * @param verificationMillis TEPUI_VERIFICATION_INTERVAL_HOURS: the time within which all data is verified, default 168
- * @param migrationSources TEPUI_ALLOWED_MIGRATION_SOURCES: where migrations may use the pod's AWS identity, default all
+ * @param migrationSources TEPUI_ALLOWED_MIGRATION_SOURCES: what migrations may use the pod's identity for, default none
  */
 public record Configuration(
         String pool,
@@ -210,7 +210,7 @@ public record Configuration(
                 1_000 * read.number("TEPUI_ARCHIVE_SECONDS", 60, 1, 3_600),
                 read.number("TEPUI_ARCHIVE_BACKLOG_BYTES", 0, 0, 1L << 50),
                 3_600_000 * read.number("TEPUI_VERIFICATION_INTERVAL_HOURS", 168, 1, 8_760),
-                AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "*")),
+                AllowedSources.parse(read.text("TEPUI_ALLOWED_MIGRATION_SOURCES", "none")),
                 DiagnosticsSettings.from(read));
         if (!read.problems.isEmpty()) {
             throw new InvalidException(read.problems);
