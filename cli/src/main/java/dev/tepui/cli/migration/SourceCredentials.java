@@ -50,7 +50,8 @@ public record SourceCredentials(AwsCredentialsProvider provider, TrustManager[] 
         }
         String members = secret == null
                 ? "The members use their own AWS identity, which needs the same permissions. Add the source to"
-                        + " spec.allowedMigrationSources of the StoragePool. To use an access key instead, specify --secret."
+                        + " spec.allowedMigrationSources of the StoragePool. To use an access key instead,"
+                        + " specify --secret."
                 : "The members need the Secret " + secret + ", with the keys AWS_ACCESS_KEY_ID and"
                         + " AWS_SECRET_ACCESS_KEY and the label " + LABEL + ".";
         return new SourceCredentials(
