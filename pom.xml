@@ -55,6 +55,7 @@
     <aircompressor.version>3.18</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <azure.blob.version>12.37.3</azure.blob.version>
@@ -68,9 +69,13 @@
     <checkstyle.version>14.6.0</checkstyle.version>
     <cloudevents.version>5.1.0</cloudevents.version>
     <commons.compress.version>1.28.0</commons.compress.version>
+    <commons.io.version>2.22.0</commons.io.version>
+    <commons.lang.version>3.22.0</commons.lang.version>
     <cyclonedx.version>13.5.0</cyclonedx.version>
     <dax.client.version>2.0.10</dax.client.version>
-    <disruptor.version>3.3.7</disruptor.version>
+    <!-- Later versions make a method final that SharedDisruptor overrides. -->
+    <disruptor.version>3.3.11</disruptor.version>
+    <dropwizard.metrics.version>4.2.40</dropwizard.metrics.version>
     <dynamodb.model.version>1.0.14</dynamodb.model.version>
     <errorprone.version>2.54.0</errorprone.version>
     <event.ruler.version>2.1.0</event.ruler.version>
@@ -87,11 +92,13 @@
     <ion.version>1.12.3</ion.version>
     <jackson.annotations.version>2.23</jackson.annotations.version>
     <jackson.version>2.23.1</jackson.version>
+    <jctools.version>4.0.7</jctools.version>
     <jib.build.plan.version>0.4.0</jib.build.plan.version>
     <jib.version>0.28.1</jib.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <record-builder.version>53</record-builder.version>
     <jmh.version>1.37</jmh.version>
+    <jna.version>5.19.1</jna.version>
     <jraft.version>1.4.1</jraft.version>
     <json.schema.validator.version>3.0.9</json.schema.validator.version>
     <junit.version>6.1.3</junit.version>
@@ -114,11 +121,14 @@
     <palantir.java.format.version>2.103.0</palantir.java.format.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>0.16.0</prometheus.version>
-    <!-- Later versions reject JRaft's generated classes, or print a long warning for each at every start. -->
+    <!-- Later versions reject JRaft's generated classes, or warn at every start. See docs/decisions/libraries.md. -->
     <protobuf.version>3.25.5</protobuf.version>
     <!-- These two must fit together. Upgrade them at the same time, with Fabric8. -->
     <quarkus.operator.sdk.version>7.7.3</quarkus.operator.sdk.version>
     <quarkus.version>3.34.1</quarkus.version>
+    <!-- The newest patches of the versions that Quarkus uses. Remove them when Quarkus has them. -->
+    <quarkus.netty.version>4.1.142.Final</quarkus.netty.version>
+    <quarkus.vertx.version>4.5.38</quarkus.vertx.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <aws.sdk.version>2.59.7</aws.sdk.version>
@@ -127,6 +137,67 @@
     <streams.adapter.version>2.0.1</streams.adapter.version>
     <vertx.version>5.2.5</vertx.version>
   </properties>
+
+  <!-- JRaft and other libraries would bring older versions of these. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-yaml</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.datatype</groupId>
+        <artifactId>jackson-datatype-jsr310</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons.io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.dropwizard.metrics</groupId>
+        <artifactId>metrics-core</artifactId>
+        <version>${dropwizard.metrics.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons.lang.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jctools</groupId>
+        <artifactId>jctools-core</artifactId>
+        <version>${jctools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <build>
     <pluginManagement>

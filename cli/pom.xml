@@ -38,6 +38,11 @@
           <groupId>com.google.http-client</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- Only JRaft's own log storage needs it. -->
+        <exclusion>
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
