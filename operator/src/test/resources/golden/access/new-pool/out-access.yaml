@@ -1,6 +1,6 @@
 audiences:
 - tepui.dev/default.shop
-authentication: Observe
+authentication: Required
 issuers:
 - audience: tepui.dev
   issuer: https://kubernetes.default.svc

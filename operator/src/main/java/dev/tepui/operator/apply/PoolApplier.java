@@ -170,16 +170,6 @@ public final class PoolApplier {
         }
     }
 
-    /**
-     * Writes {@code spec.authentication} of the pool.
-     *
-     * @return false if the pool was modified concurrently
-     */
-    public static boolean trySetAuthentication(StoragePool pool, String authentication, KubernetesClient client) {
-        ObjectNode spec = JsonNodeFactory.instance.objectNode().put("authentication", authentication);
-        return new FieldEdit(Labels.OPERATOR, "spec", spec).tryWrite(pool, client);
-    }
-
     /** The reason why a StatefulSet's pods would be rejected; empty for other objects. */
     private static Optional<String> podRejection(HasMetadata object, ObservedPool observed, KubernetesClient client) {
         if (!(object instanceof StatefulSet wanted)) {

@@ -1,5 +1,6 @@
 package dev.tepui.operator.pool;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -65,7 +66,7 @@ public final class ClientAccess {
                 .map(secret -> AccessSecret.fileIn(secret).authentication());
         Optional<String> authentication = AuthenticationMode.toRecord(pool, given, defaultAuthentication);
         authentication
-                .filter(value -> PoolApplier.trySetAuthentication(pool, value, context.getClient()))
+                .filter(value -> PoolApplier.tryPatchSpec(pool, JsonNodeFactory.instance.objectNode().put("authentication", value), context.getClient()))
                 .map(value -> context.getClient().resource(pool).get())
                 .filter(written -> written.getSpec().getAuthentication() == null)
                 .ifPresent(written -> {

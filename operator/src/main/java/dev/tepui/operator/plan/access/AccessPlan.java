@@ -1,9 +1,9 @@
 package dev.tepui.operator.plan.access;
 
+import dev.tepui.crd.v1alpha1.TokenAudience;
 import dev.tepui.operator.desired.AccessFile;
 import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.naming.AuthenticationMode;
-import dev.tepui.crd.v1alpha1.TokenAudience;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.observe.ObservedAccess;
 import io.fabric8.kubernetes.api.model.Secret;
