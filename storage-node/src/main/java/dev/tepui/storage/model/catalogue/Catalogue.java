@@ -206,7 +206,11 @@ public record Catalogue(
 
     /** The newest generation of a table that has served, which may be the table itself or a deleted one. */
     public Table newestGenerationOf(Table table) {
-        return Stream.concat(Stream.ofNullable(get(table.name())), formerTables())
+        Table present = get(table.name());
+        if (present != null && present.isGenerationOf(table)) {
+            return present;
+        }
+        return formerTables()
                 .filter(table::isGenerationOf)
                 .max(Comparator.comparingInt(Table::number))
                 .orElse(table);
