@@ -2,6 +2,7 @@ package dev.tepui.cli.serve;
 
 import dev.tepui.storage.node.standalone.DeclaredTable;
 import dev.tepui.storage.node.standalone.StandaloneServer;
+import dev.tepui.storage.wire.http.AllowedOrigins;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,12 @@ public final class ServeCommand implements Callable<Integer> {
             defaultValue = "127.0.0.1",
             description = "The address to listen on. Defaults to 127.0.0.1.")
     private InetAddress address;
+
+    @Option(
+            names = "--allow-origin",
+            paramLabel = "ORIGIN",
+            description = "Also serves the web pages of this origin, besides those on localhost. Repeatable.")
+    private List<String> origins = new ArrayList<>();
 
     @Option(
             names = "--data",
@@ -95,15 +102,24 @@ public final class ServeCommand implements Callable<Integer> {
         if (!region.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
             throw new ParameterException(command.commandLine(), "--region must be a name such as eu-west-1");
         }
+        AllowedOrigins allowed = allowedOrigins();
         ServerProcess process = new ServerProcess();
         if (exitOnStdinClose) {
             process.stopWhenStdinCloses();
         }
         return process.run(
                 data,
-                directory ->
-                        new StandaloneServer.Settings(directory, address, port, accelerator, region, !noThrottling),
+                directory -> new StandaloneServer.Settings(
+                        directory, address, port, accelerator, region, !noThrottling, allowed),
                 readManifests());
+    }
+
+    private AllowedOrigins allowedOrigins() {
+        try {
+            return AllowedOrigins.of(origins);
+        } catch (IllegalArgumentException malformed) {
+            throw new ParameterException(command.commandLine(), "--allow-origin " + malformed.getMessage(), malformed);
+        }
     }
 
     private OptionalInt acceleratorPort() {

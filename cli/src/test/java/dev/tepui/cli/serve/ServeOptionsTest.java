@@ -44,12 +44,13 @@ class ServeOptionsTest {
     }
 
     @Test
-    void shouldServeAnotherRegionWithoutThrottlingOnLocalhost() throws Exception {
+    void shouldServeAnotherRegionAndOriginWithoutThrottlingOnLocalhost() throws Exception {
         try (RunningServer server = new RunningServer(
                         directory,
                         "--port=0",
                         "--region=eu-west-1",
                         "--no-throttling",
+                        "--allow-origin=https://app.example.com",
                         "--apply",
                         definition(ONE_UNIT));
                 DynamoDbClient db = server.client()) {
@@ -68,8 +69,19 @@ class ServeOptionsTest {
                                 .statusCode())
                         .as(host)
                         .isEqualTo(200);
+                assertThat(listTablesFrom("https://app.example.com", root)).contains("Orders");
+                assertThat(listTablesFrom("https://example.com", root)).contains("AccessDeniedException");
             }
         }
+    }
+
+    private static String listTablesFrom(String origin, URI server) throws IOException, InterruptedException {
+        return RunningServer.send(HttpRequest.newBuilder(server)
+                        .header("Origin", origin)
+                        .header("X-Amz-Target", "DynamoDB_20120810.ListTables")
+                        .header("Content-Type", "application/x-amz-json-1.0")
+                        .POST(HttpRequest.BodyPublishers.ofString("{}")))
+                .body();
     }
 
     @Test

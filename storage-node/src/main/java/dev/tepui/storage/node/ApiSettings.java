@@ -14,7 +14,9 @@ final class ApiSettings {
         AcceleratorSettings accelerator = configuration.accelerator();
         TlsSettings tls = configuration.tls();
         return new Api.Settings(
-                server(configuration, configuration.ports().api()).with(tls.api(key)),
+                server(configuration, configuration.ports().api())
+                        .with(tls.api(key))
+                        .with(configuration.origins()),
                 accelerator.enabled()
                         ? server(configuration, accelerator.port()).with(accelerator.tls(key, tls.tlsOnly()))
                         : null,

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.node.egress.Egress;
 import dev.tepui.storage.node.egress.ProxyRule;
 import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.wire.http.AllowedOrigins;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * @param ports TEPUI_PORT_API, TEPUI_PORT_RAFT, TEPUI_PORT_ADMIN, TEPUI_PORT_LAMBDA
  * @param adminTokenFile TEPUI_ADMIN_TOKEN_FILE: null if the admin API needs no token
  * @param accessFile TEPUI_ACCESS_FILE: the client credentials, see {@link AccessFile}; null disables access control
+ * @param origins TEPUI_ALLOWED_ORIGINS: the web pages that may use the API without authentication, default loopback
  * @param credentialsFile TEPUI_CREDENTIALS_FILE: the credentials for external systems, default {@code credentials.json}
  *     next to the access file; null if there are none
  * @param encryption the pool's keys
@@ -84,6 +86,7 @@ public record Configuration(
         Ports ports,
         Path adminTokenFile,
         Path accessFile,
+        AllowedOrigins origins,
         Path credentialsFile,
         EncryptionSettings encryption,
         TlsSettings tls,
@@ -190,6 +193,7 @@ public record Configuration(
                 ports,
                 read.path("TEPUI_ADMIN_TOKEN_FILE"),
                 read.path("TEPUI_ACCESS_FILE"),
+                origins(read),
                 credentialsFile(read),
                 EncryptionSettings.from(read),
                 TlsSettings.from(read),
@@ -251,6 +255,16 @@ public record Configuration(
         } catch (IllegalArgumentException | PolicyException malformed) {
             read.problem("TEPUI_PROXY or TEPUI_NO_PROXY is malformed: " + malformed.getMessage());
             return null;
+        }
+    }
+
+    private static AllowedOrigins origins(Reader read) {
+        String list = read.text("TEPUI_ALLOWED_ORIGINS", "");
+        try {
+            return list.isEmpty() ? AllowedOrigins.LOOPBACK : AllowedOrigins.of(List.of(list.split(",")));
+        } catch (IllegalArgumentException malformed) {
+            read.problem("each entry of TEPUI_ALLOWED_ORIGINS " + malformed.getMessage());
+            return AllowedOrigins.LOOPBACK;
         }
     }
 

@@ -80,6 +80,11 @@ public final class AccessGate {
         return parts.logins();
     }
 
+    /** Whether unauthenticated requests are currently denied. */
+    public boolean requiresAuthentication() {
+        return parts.settings().get().mode() == Mode.REQUIRED;
+    }
+
     /** See {@link Parts}. */
     public long epochMillis() {
         return parts.epochMillis().getAsLong();

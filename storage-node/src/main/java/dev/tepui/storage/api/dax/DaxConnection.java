@@ -193,7 +193,8 @@ final class DaxConnection implements RequestOrigin {
     }
 
     private void exchangeHandshake(List<Object> values) {
-        if (!PROTOCOL.equals(values.getFirst())) {
+        // HTTP allows no byte of an unsigned number in a method, so a web page's request cannot pass as a handshake.
+        if (!PROTOCOL.equals(values.getFirst()) || !(values.get(1) instanceof Long layering && layering >= 0)) {
             throw new CborException("the handshake specifies an unsupported protocol");
         }
         framed = IN_FRAMES.equals(values.get(1));

@@ -16,7 +16,6 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -26,7 +25,6 @@ import java.util.function.BooleanSupplier;
  */
 final class ApiExchanges implements AutoCloseable {
     static final CharSequence TARGET = HttpHeaders.createOptimized("X-Amz-Target");
-    private static final String PREFLIGHT_CACHED_SECONDS = "172800";
     /**
      * The body limit for requests that need no authentication: credential requests, which carry a token and a policy,
      * and requests without an operation.
@@ -37,11 +35,13 @@ final class ApiExchanges implements AutoCloseable {
     private final IdleConnectionReaper<HttpConnection> watch;
     private final RequestBudget budget;
     private final HttpAccessAdapter visits;
+    private final CorsPolicy cors;
 
     ApiExchanges(ApiServer.Parts parts, IdleConnectionReaper<HttpConnection> watch) {
         this.loop = new LoopResources(parts);
         this.budget = parts.budget();
         this.visits = new HttpAccessAdapter(parts.access(), parts.dispatcher());
+        this.cors = new CorsPolicy(parts.access(), parts.config().origins());
         this.watch = watch;
     }
 
@@ -73,10 +73,10 @@ final class ApiExchanges implements AutoCloseable {
             body.forget();
             body.memory().release();
         });
-        AccessGate.AccessCheck visit = visits.begin(request);
+        ApiError denial = cors.apply(request);
         boolean asksFirst = request.headers().contains(HttpHeaders.EXPECT, HttpHeaders.CONTINUE, true);
-        if (declaredTooLarge(request)) {
-            reject(request, new RequestBody.TooLargeException());
+        if (denial != null || declaredTooLarge(request)) {
+            reject(request, denial != null ? denial : new RequestBody.TooLargeException());
             if (asksFirst) {
                 request.connection().close();
             }
@@ -85,6 +85,7 @@ final class ApiExchanges implements AutoCloseable {
         if (asksFirst) {
             request.response().writeContinue();
         }
+        AccessGate.AccessCheck visit = visits.begin(request);
         if (visits.isLogin(request)) {
             body.limit(UNAUTHENTICATED_MAX_BYTES);
         } else if (visit == null) {
@@ -175,7 +176,8 @@ final class ApiExchanges implements AutoCloseable {
                     MediaType.TEXT,
                     "healthy: " + HttpAccessAdapter.host(request) + " ");
         } else if (request.method() == HttpMethod.OPTIONS && request.headers().contains(HttpHeaders.ORIGIN)) {
-            preflight(request);
+            CorsPolicy.addPreflightHeaders(request);
+            loop.sender.sendNothing(request, 200);
         } else {
             loop.sender.sendText(request, RequestIds.next(), 404, MediaType.UNNAMED, "<UnknownOperationException/>\n");
             loop.observer.responded(
@@ -223,21 +225,6 @@ final class ApiExchanges implements AutoCloseable {
             loop.sender.sendNothing(request, reported.status());
         }
         return error.type().shortName();
-    }
-
-    /** Responds to a CORS preflight. As with DynamoDB, any web page that has credentials may use the API. */
-    private void preflight(HttpServerRequest request) {
-        HttpServerResponse response = request.response();
-        String headers = request.getHeader(HttpHeaders.ACCESS_CONTROL_REQUEST_HEADERS);
-        if (headers != null) {
-            response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, headers);
-        }
-        String method = request.getHeader(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD);
-        if (method != null) {
-            response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, method);
-        }
-        response.putHeader(HttpHeaders.ACCESS_CONTROL_MAX_AGE, PREFLIGHT_CACHED_SECONDS);
-        loop.sender.sendNothing(request, 200);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class ApiServer extends ClientServer {
     /** Serves the port of this started server on a second address too, until Vert.x is closed. */
     public CompletionStage<Integer> listenAlsoOn(String host) {
         ApiServer other = withParts(new Parts(
-                ApiServerConfig.of(host, port(), 1),
+                ApiServerConfig.of(host, port(), 1).with(parts.config().origins()),
                 parts.dispatcher(),
                 parts.access(),
                 parts.observer(),

@@ -52,10 +52,6 @@ final class ResponseSender {
     private static final int SERVER_ERROR_MIN_STATUS = 500;
     private static final CharSequence SERVER = HttpHeaders.createOptimized("Server");
 
-    /** The response headers that CORS exposes to web pages. */
-    private static final CharSequence EXPOSED =
-            HttpHeaders.createOptimized("x-amzn-RequestId,x-amzn-ErrorType,x-amzn-ErrorMessage,Date");
-
     private final HttpDate date;
     private final CRC32 crc = new CRC32();
     private volatile BooleanSupplier closing = () -> false;
@@ -116,10 +112,6 @@ final class ResponseSender {
         // Closes the connection, so that the client's retry may reach another node.
         if (closing.getAsBoolean() || status >= SERVER_ERROR_MIN_STATUS) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-        }
-        if (request.headers().contains(HttpHeaders.ORIGIN)) {
-            response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
-            response.putHeader(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, EXPOSED);
         }
         return response;
     }

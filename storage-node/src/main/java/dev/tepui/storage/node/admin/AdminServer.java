@@ -2,8 +2,10 @@ package dev.tepui.storage.node.admin;
 
 import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.model.policy.IpRange;
 import dev.tepui.storage.node.tls.TlsState;
 import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.wire.http.AllowedOrigins;
 import dev.tepui.storage.wire.http.BoundedBody;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,7 +15,9 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP server of the admin port. It checks the token and the recipient of every request under {@code /v1/}, and
- * passes requests to the {@link AdminRoutes} that subsystems have registered. Other paths need no token.
+ * passes requests to the {@link AdminRoutes} that subsystems have registered. Other paths need no token. It denies all
+ * requests of web pages that are not on a loopback address.
  *
  * <p>It listens before this node belongs to a pool. Handlers run on an event loop and must not block.
  */
@@ -35,6 +40,9 @@ public final class AdminServer {
     private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
 
     private static final int IDLE_SECONDS = 60;
+
+    /** The addresses at which the connections of a port forward arrive. */
+    private static final Set<String> FORWARDED = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
 
     /**
      * The identity of the node.
@@ -125,6 +133,10 @@ public final class AdminServer {
 
     private CompletionStage<AdminResponse> dispatch(HttpServerRequest request) {
         String path = request.path() == null ? "" : request.path();
+        if (mayComeFromForeignPage(request)) {
+            return done(AdminResponse.error(
+                    403, "Forbidden", "web pages cannot use this port; reach a port forward as localhost"));
+        }
         if (path.startsWith("/v1/")) {
             service.recordRequest(0);
             Optional<AdminResponse> denial = denial(request);
@@ -135,6 +147,28 @@ public final class AdminServer {
         return routes.respond(
                 new AdminCall(request.method().name(), path, request.headers(), request::getParam, () -> body(request)),
                 guard.poolId().get().isPresent());
+    }
+
+    /** After DNS rebinding to a port forward, a GET has no Origin header, but its Host header names the page. */
+    private boolean mayComeFromForeignPage(HttpServerRequest request) {
+        String origin = request.getHeader("Origin");
+        if (origin != null) {
+            return !AllowedOrigins.LOOPBACK.allows(origin);
+        }
+        String host = request.getHeader("Host");
+        boolean hasToken = !guard.token().get().isEmpty() && guard.token().accepts(request.getHeader("Authorization"));
+        return host != null
+                && !hasToken
+                && FORWARDED.contains(request.localAddress().hostAddress())
+                && !isOwnHost(host.toLowerCase(Locale.ROOT).replaceFirst(":\\d+$", ""));
+    }
+
+    /** A sidecar may also connect to the loopback address, for a probe or scrape that names the pod's address. */
+    private boolean isOwnHost(String host) {
+        return host.startsWith("[")
+                || IpRange.isAddress(host)
+                || host.equals(guard.identity().host())
+                || AllowedOrigins.LOOPBACK.allows("http://" + host);
     }
 
     private Optional<AdminResponse> denial(HttpServerRequest request) {

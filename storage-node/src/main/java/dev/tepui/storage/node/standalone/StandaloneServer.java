@@ -6,6 +6,7 @@ import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
 import dev.tepui.storage.node.NodeOpener;
 import dev.tepui.storage.pool.membership.DataDirectoryException;
+import dev.tepui.storage.wire.http.AllowedOrigins;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -34,9 +35,16 @@ public final class StandaloneServer implements AutoCloseable {
      *
      * @param daxPort empty to disable DAX
      * @param throttling whether the capacity limits of tables are enforced
+     * @param origins the web pages that may use the API
      */
     public record Settings(
-            Path directory, InetAddress address, int port, OptionalInt daxPort, String region, boolean throttling) {}
+            Path directory,
+            InetAddress address,
+            int port,
+            OptionalInt daxPort,
+            String region,
+            boolean throttling,
+            AllowedOrigins origins) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneServer.class);
 
@@ -75,6 +83,7 @@ public final class StandaloneServer implements AutoCloseable {
             values.put("TEPUI_PORT_DAX", Integer.toString(port));
         });
         values.put("TEPUI_REGION", settings.region());
+        values.put("TEPUI_ALLOWED_ORIGINS", String.join(",", settings.origins().listed()));
         values.put("TEPUI_GROUPS", "1");
         // The budget follows the heap, whose limit may be the JVM's default. Caches take memory only when used.
         values.put("TEPUI_MEMORY_BYTES", Long.toString(Runtime.getRuntime().maxMemory() / 4 * 5 + (1L << 30)));

@@ -1,2 +1,2 @@
-/** What the node's HTTP and TLS clients share. */
+/** What the node's HTTP and TLS clients and servers share. */
 package dev.tepui.storage.wire.http;

@@ -104,6 +104,18 @@ class BadDaxConnectionsTest {
         }
     }
 
+    /** After DNS rebinding, a page chooses the method and the body, and a string can cover the headers between them. */
+    @Test
+    void shouldNotExecuteTheBodyOfAWebPagesRequest() throws IOException {
+        String head = " / HTTP/1.1\r\nHost: example.com:8111\r\nOrigin: http://example.com:8111\r\n\r\n";
+        try (RawDax page = connect()) {
+            page.send(RawDax.utf8("gJ7yne5G000xz" + head + " ".repeat('z' - head.length())), ENDPOINTS);
+
+            assertThat(page.isClosedByServer()).isTrue();
+            assertThat(server.responded()).isEmpty();
+        }
+    }
+
     @Test
     void shouldCloseAHalfClosedConnection() throws IOException {
         try (RawDax client = connect()) {

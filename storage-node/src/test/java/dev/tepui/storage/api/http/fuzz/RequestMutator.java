@@ -25,7 +25,7 @@ final class RequestMutator {
         "Authorization: Basic xyz",
         "Expect: 100-continue",
         "Expect: the worst",
-        "Origin: http://example.com",
+        "Origin: http://localhost:3000",
         "Connection: keep-alive",
         "X-Amz-Date: yesterday",
         "X-Amz-Target: DynamoDB_20120810.ListTables",
