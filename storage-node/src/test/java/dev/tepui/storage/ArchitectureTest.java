@@ -89,7 +89,7 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final String ADAPTER_CLASSES = "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient"
-            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient";
+            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient|TransferMonitor";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =
@@ -171,6 +171,8 @@ class ArchitectureTest {
                 .resideOutsideOfPackage(BASE + ".group.consensus.raft..")
                 .and()
                 .doNotHaveSimpleName("TcpKeepAlive")
+                .and()
+                .doNotHaveSimpleName("TransferMonitor")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.alipay..", "com.google.protobuf..", "io.netty.."));

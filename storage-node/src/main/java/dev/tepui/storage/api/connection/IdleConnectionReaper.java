@@ -1,17 +1,21 @@
 package dev.tepui.storage.api.connection;
 
+import dev.tepui.storage.api.request.RequestMemory;
+import dev.tepui.storage.wire.http.TransferMonitor;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Closes the connections of one event loop on which no complete request arrives for too long, or which stall in the
- * middle of a body. Only completed requests count as progress, so a client that trickles bytes gains nothing. A single
- * timer checks all connections once a second, instead of one timer per request. It also determines when a busy
- * connection is {@linkplain State#isExpired expired}. Not thread-safe.
+ * Closes the connections of one event loop on which no complete request arrives for too long, or whose response makes
+ * no progress. A client that trickles bytes gains nothing. Before those timeouts, a stalled body or response is marked,
+ * so that other requests can take its memory. A single timer checks all connections once a second, instead of one timer
+ * per request. It also determines when a busy connection is {@linkplain State#isExpired expired}. Not thread-safe.
  *
  * @param <C> the connection type, compared by identity
  */
@@ -22,21 +26,37 @@ public final class IdleConnectionReaper<C> {
     private final long requestTimeoutNanos;
     private final long idleTimeoutNanos;
     private final Consumer<C> close;
+    private final Function<C, TransferMonitor> monitors;
     private final Map<C, State> connections = new IdentityHashMap<>();
 
     /** The activity of one connection. */
     public static final class State {
-        private record Reading(Object body, long sinceNanos) {}
+        private record Reading(RequestMemory body, long sinceNanos) {}
 
-        /** When the connection became idle. Ignored while bodies are read or requests are in flight. */
+        private final TransferMonitor monitor;
+
+        /** When the connection became idle. Ignored from the start of a request to the end of its response. */
         private long waitingSinceNanos;
 
         /** More than one only with HTTP/2. Oldest first. */
         private final List<Reading> reading = new ArrayList<>(1);
 
+        /** The responses that have not been written to the network. More than one only with pipelining. */
+        private final List<RequestMemory> sending = new ArrayList<>(1);
+
         private int inFlight;
         private long responses;
         private long expiryNanos;
+        private boolean isClosing;
+
+        private State(TransferMonitor monitor) {
+            this.monitor = monitor;
+        }
+
+        /** The monitor to which the bytes of bodies and responses are reported. */
+        public TransferMonitor monitor() {
+            return monitor;
+        }
 
         /**
          * Whether the next response should close the connection. A Kubernetes Service distributes connections, not
@@ -47,14 +67,27 @@ public final class IdleConnectionReaper<C> {
         }
 
         /** Records that a request has started to arrive. {@code body} identifies it. */
-        public void bodyBegins(Object body, long nowNanos) {
+        public void bodyBegins(RequestMemory body, long nowNanos) {
             reading.add(new Reading(body, nowNanos));
-            waitingSinceNanos = nowNanos;
+            recordActivity(nowNanos);
         }
 
         /** Records that the body is complete or was aborted. */
-        public void bodyEnds(Object body) {
+        public void bodyEnds(RequestMemory body) {
             reading.removeIf(one -> one.body() == body);
+            if (monitor.isStalled()) {
+                monitor.recordProgress(System.nanoTime());
+            }
+        }
+
+        /** Tracks a response until it has been written or has failed, and then releases its memory. */
+        public void releaseWhenSent(RequestMemory response, Future<Void> sent) {
+            sending.add(response);
+            sent.onComplete(done -> {
+                sending.remove(response);
+                response.release();
+                recordActivity(System.nanoTime());
+            });
         }
 
         /** Records the start of an operation. */
@@ -71,20 +104,42 @@ public final class IdleConnectionReaper<C> {
         /** Records a response that needed no operation. */
         public void responded(long nowNanos) {
             responses++;
+            recordActivity(nowNanos);
+        }
+
+        private void recordActivity(long nowNanos) {
             waitingSinceNanos = nowNanos;
+            monitor.recordProgress(nowNanos);
+        }
+
+        /** Returns the nanoseconds for which the transfers have made no progress, or 0 if there are none. */
+        private long markStalledTransfers(long nowNanos) {
+            if (reading.isEmpty() && sending.isEmpty()) {
+                return 0;
+            }
+            long stalledNanos = monitor.poll(nowNanos);
+            if (monitor.isStalled()) {
+                reading.forEach(one -> one.body().markStalled(monitor::abortIfStalled));
+                sending.forEach(one -> one.markStalled(monitor::abortIfStalled));
+            }
+            return stalledNanos;
         }
     }
 
-    /** @param close closes a connection */
-    public IdleConnectionReaper(ApiServerConfig config, Consumer<C> close) {
+    /**
+     * @param close closes a connection gracefully
+     * @param monitors creates the monitor of a connection
+     */
+    public IdleConnectionReaper(ApiServerConfig config, Consumer<C> close, Function<C, TransferMonitor> monitors) {
         this.close = close;
+        this.monitors = monitors;
         requestTimeoutNanos = config.requestTimeout().toNanos();
         idleTimeoutNanos = config.idleTimeout().toNanos();
     }
 
     /** Registers an accepted connection. */
     public State add(C connection, long nowNanos) {
-        State state = new State();
+        State state = new State(monitors.apply(connection));
         state.waitingSinceNanos = nowNanos;
         // The spread keeps the connections of a client from expiring together.
         state.expiryNanos = nowNanos + ThreadLocalRandom.current().nextLong(idleTimeoutNanos, 2 * idleTimeoutNanos);
@@ -99,25 +154,29 @@ public final class IdleConnectionReaper<C> {
 
     /** The state of a request's connection. */
     public State of(C connection) {
+        State state = connections.get(connection);
         // A request may be read in the same event loop iteration in which its connection is closed.
-        return connections.getOrDefault(connection, new State());
+        return state != null ? state : new State(monitors.apply(connection));
     }
 
     /** Closes the connections that have timed out. */
     public void sweep(long nowNanos) {
-        List<C> late = new ArrayList<>();
-        connections.forEach((connection, state) -> {
-            if (isLate(state, nowNanos)) {
-                late.add(connection);
+        // Polling a connection runs the callbacks of its writes, which may close it.
+        new IdentityHashMap<>(connections).forEach((connection, state) -> {
+            if (state.isClosing) {
+                // A graceful close never ends if the client does not read.
+                state.monitor.abort();
+            } else if (state.markStalledTransfers(nowNanos) > requestTimeoutNanos || isLate(state, nowNanos)) {
+                state.isClosing = true;
+                close.accept(connection);
             }
         });
-        late.forEach(close);
     }
 
     private boolean isLate(State state, long nowNanos) {
         if (!state.reading.isEmpty()) {
             return nowNanos - state.reading.get(0).sinceNanos() > requestTimeoutNanos;
         }
-        return state.inFlight == 0 && nowNanos - state.waitingSinceNanos > idleTimeoutNanos;
+        return state.inFlight == 0 && state.sending.isEmpty() && nowNanos - state.waitingSinceNanos > idleTimeoutNanos;
     }
 }

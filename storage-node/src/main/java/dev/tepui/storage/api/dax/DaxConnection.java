@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.dax;
 
-import dev.tepui.storage.api.connection.ChunkedBodySender;
 import dev.tepui.storage.api.connection.IdleConnectionReaper;
 import dev.tepui.storage.api.dax.DaxRequestDecoder.Message;
 import dev.tepui.storage.api.dax.cbor.CborException;
@@ -10,6 +9,8 @@ import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.wire.http.ChunkedBodySender;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -83,6 +84,10 @@ final class DaxConnection implements RequestOrigin {
                 () -> authorisation.beginAccessCheck(DaxExchange.UNKNOWN).isRejected());
     }
 
+    TransferMonitor newMonitor() {
+        return new TransferMonitor(socket);
+    }
+
     /** Starts reading. */
     void open(IdleConnectionReaper.State watched) {
         state = watched;
@@ -95,6 +100,7 @@ final class DaxConnection implements RequestOrigin {
         });
         socket.handler(piece -> {
             if (!closing) {
+                state.monitor().recordBytes(piece.length());
                 incoming.add(piece.getBytes());
                 processRequests();
             }
@@ -145,9 +151,9 @@ final class DaxConnection implements RequestOrigin {
             close();
         }
         taking = false;
-        if (!busy && incoming.hasPartialMessage() && !receiving) {
+        if (!busy && incoming.partialMessage() != null && !receiving) {
             receiving = true;
-            state.bodyBegins(this, System.nanoTime());
+            state.bodyBegins(incoming.partialMessage(), System.nanoTime());
         }
         if (busy != paused) {
             paused = busy;
@@ -169,7 +175,7 @@ final class DaxConnection implements RequestOrigin {
     private void take(Message message) {
         if (receiving) {
             receiving = false;
-            state.bodyEnds(this);
+            state.bodyEnds(message.memory());
         }
         if (message.method() == DaxRequestDecoder.HANDSHAKE) {
             exchangeHandshake(values(message));
@@ -227,7 +233,7 @@ final class DaxConnection implements RequestOrigin {
         memory.takeInAnyCase(response.length);
         boolean waits = response.length >= LARGE_MIN_BYTES || socket.writeQueueFull();
         Future<Void> sent = waits ? sendSlowly(response) : socket.write(Buffer.buffer(response));
-        sent.onComplete(done -> memory.release());
+        state.releaseWhenSent(memory, sent);
         if (loop.isClosing()) {
             closing = true;
             sent.onComplete(done -> close());
@@ -240,12 +246,8 @@ final class DaxConnection implements RequestOrigin {
 
     /** Sends with backpressure, as fast as the client reads. */
     private Future<Void> sendSlowly(byte[] bytes) {
-        chunkedSender = new ChunkedBodySender(socket, bytes, bytes.length);
-        return chunkedSender.send().onComplete(done -> {
-            chunkedSender = null;
-            // Otherwise the socket would retain the response until the client disconnects.
-            socket.drainHandler(null);
-        });
+        chunkedSender = new ChunkedBodySender(socket, state.monitor(), bytes, bytes.length);
+        return chunkedSender.send().onComplete(done -> chunkedSender = null);
     }
 
     /** The bytes reserved for the frame header before a response. */

@@ -35,7 +35,7 @@ final class DaxEventLoop extends ClientLoop {
                 .setPort(config.port())
                 .setTcpNoDelay(true)
                 .setAcceptBacklog(ACCEPT_BACKLOG);
-        this.watch = new IdleConnectionReaper<>(config, DaxConnection::close);
+        this.watch = new IdleConnectionReaper<>(config, DaxConnection::close, DaxConnection::newMonitor);
     }
 
     @Override

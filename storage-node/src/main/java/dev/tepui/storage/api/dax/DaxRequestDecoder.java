@@ -90,9 +90,9 @@ final class DaxRequestDecoder {
         inspected = 0;
     }
 
-    /** Whether a partial message has been received. */
-    boolean hasPartialMessage() {
-        return length > 0;
+    /** The account of the message that has been received in part; null if there is none. */
+    RequestMemory partialMessage() {
+        return memory;
     }
 
     /**

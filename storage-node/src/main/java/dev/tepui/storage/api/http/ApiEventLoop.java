@@ -4,6 +4,7 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.ClientLoop;
 import dev.tepui.storage.api.connection.IdleConnectionReaper;
 import dev.tepui.storage.api.connection.TlsPort;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
@@ -26,7 +27,7 @@ final class ApiEventLoop extends ClientLoop {
         this.routes = routes;
         ApiServerConfig config = parts.config();
         this.options = options(config.host(), config.port());
-        this.watch = new IdleConnectionReaper<>(config, HttpConnection::close);
+        this.watch = new IdleConnectionReaper<>(config, HttpConnection::close, TransferMonitor::new);
         this.exchanges = new ApiExchanges(parts, watch);
         exchanges.closeConnectionsWhile(closing);
     }

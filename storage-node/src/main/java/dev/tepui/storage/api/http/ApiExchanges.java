@@ -10,6 +10,7 @@ import dev.tepui.storage.api.request.RequestBudget;
 import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
@@ -64,12 +65,12 @@ final class ApiExchanges implements AutoCloseable {
         IdleConnectionReaper.State connection = watch.of(request.connection());
         RequestBody body = new RequestBody(new RequestMemory(budget));
         long now = System.nanoTime();
-        connection.bodyBegins(body, now);
+        connection.bodyBegins(body.memory(), now);
         if (connection.isExpired(now)) {
             request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
         request.exceptionHandler(broken -> {
-            connection.bodyEnds(body);
+            connection.bodyEnds(body.memory());
             body.forget();
             body.memory().release();
         });
@@ -94,6 +95,7 @@ final class ApiExchanges implements AutoCloseable {
             body.keepNothing();
         }
         request.handler(piece -> {
+            connection.monitor().recordBytes(piece.length());
             try {
                 body.add(piece);
             } catch (RuntimeException rejected) {
@@ -102,7 +104,7 @@ final class ApiExchanges implements AutoCloseable {
             }
         });
         request.endHandler(end -> {
-            connection.bodyEnds(body);
+            connection.bodyEnds(body.memory());
             respond(request, connection, body, visit);
         });
     }
@@ -130,7 +132,8 @@ final class ApiExchanges implements AutoCloseable {
             ApiError error = Dispatcher.toError(why, LoopResources.UNKNOWN, LoopResources.UNKNOWN);
             loop.buffer.writeShort(out -> Dispatcher.write(out, error));
             loop.buffer.compress(ResponseSender.acceptedBy(request));
-            loop.sender.send(request, RequestIds.next(), error.type().status(), loop.buffer);
+            TransferMonitor monitor = watch.of(request.connection()).monitor();
+            loop.sender.send(request, RequestIds.next(), error.type().status(), loop.buffer, monitor);
             loop.observer.responded(LoopResources.UNKNOWN, null, error.type().shortName(), 0);
         }
         discardRest(request);

@@ -231,9 +231,8 @@ final class OperationExchange implements RequestOrigin {
             body.memory().release();
         } else {
             body.memory().takeInAnyCase(buffer.unchargedBytes());
-            loop.sender
-                    .send(request, requestId, status, buffer)
-                    .onComplete(sent -> body.memory().release());
+            connection.releaseWhenSent(
+                    body.memory(), loop.sender.send(request, requestId, status, buffer, connection.monitor()));
         }
         buffer.clear();
         long now = System.nanoTime();

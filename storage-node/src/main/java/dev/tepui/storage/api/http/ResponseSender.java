@@ -1,7 +1,8 @@
 package dev.tepui.storage.api.http;
 
-import dev.tepui.storage.api.connection.ChunkedBodySender;
 import dev.tepui.storage.api.request.RequestIds;
+import dev.tepui.storage.wire.http.ChunkedBodySender;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -70,12 +71,20 @@ final class ResponseSender {
      * Sends a body. Completes when all of it has been written to the network or the write has failed. The response's
      * memory is free after that.
      */
-    Future<Void> send(HttpServerRequest request, String requestId, int status, ResponseBuffer body) {
+    Future<Void> send(
+            HttpServerRequest request, String requestId, int status, ResponseBuffer body, TransferMonitor monitor) {
         HttpServerResponse response = begin(request, requestId, status);
         if (body.coding() != ContentCoding.IDENTITY) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, body.coding().token());
         }
-        return end(request, MediaTypes.ofResponse(request), body.array(), body.length());
+        byte[] bytes = body.array();
+        int length = body.length();
+        addBodyHeaders(response, MediaTypes.ofResponse(request), bytes, length);
+        return closeIfReported(
+                request,
+                length > JsonText.KEPT_MAX_BYTES
+                        ? ChunkedBodySender.end(response, monitor, bytes, length)
+                        : response.end(Buffer.buffer(length).appendBytes(bytes, 0, length)));
     }
 
     /** Returns the content coding that the client prefers. */
@@ -89,8 +98,9 @@ final class ResponseSender {
     /** Sends a short text. */
     void sendText(HttpServerRequest request, String requestId, int status, MediaType type, String text) {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        begin(request, requestId, status);
-        end(request, type, body, body.length);
+        HttpServerResponse response = begin(request, requestId, status);
+        addBodyHeaders(response, type, body, body.length);
+        closeIfReported(request, response.end(Buffer.buffer(body)));
     }
 
     /** Sends a response without a body. Headers that are already set are kept. */
@@ -116,26 +126,13 @@ final class ResponseSender {
         return response;
     }
 
-    private Future<Void> end(HttpServerRequest request, MediaType type, byte[] body, int length) {
-        HttpServerResponse response = request.response();
+    private void addBodyHeaders(HttpServerResponse response, MediaType type, byte[] body, int length) {
         crc.reset();
         crc.update(body, 0, length);
         response.putHeader(CRC, Long.toString(crc.getValue()));
         if (type.header != null) {
             response.putHeader(HttpHeaders.CONTENT_TYPE, type.header);
         }
-        return closeIfReported(
-                request,
-                length > JsonText.KEPT_MAX_BYTES
-                        ? endLarge(response, body, length)
-                        : response.end(Buffer.buffer(length).appendBytes(body, 0, length)));
-    }
-
-    private static Future<Void> endLarge(HttpServerResponse response, byte[] body, int length) {
-        response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(length));
-        ChunkedBodySender large = new ChunkedBodySender(response, body, length);
-        response.closeHandler(closed -> large.abandon());
-        return large.send().compose(sent -> response.end());
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.tepui.storage.api.request;
 import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.ParsedMemory;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tracks one request's share of the {@link RequestBudget}: its body, the objects parsed from it, the items read for it
@@ -15,6 +17,10 @@ public final class RequestMemory implements ReadMemoryAllowance {
 
     private final RequestBudget budget;
     private final ParsedMemory parsed = new ParsedMemory(this::take);
+
+    /** Not guarded by the lock, because another request refunds it while it holds its own lock. */
+    private final AtomicLong chargedBytes = new AtomicLong();
+
     private long usedBytes;
     private boolean released;
 
@@ -52,6 +58,7 @@ public final class RequestMemory implements ReadMemoryAllowance {
         long counted = countedOf(bytes);
         if (counted > 0) {
             budget.take(this, counted, beyondFree(usedBytes), limitBytes);
+            chargedBytes.addAndGet(counted);
         }
         usedBytes += bytes;
     }
@@ -59,7 +66,11 @@ public final class RequestMemory implements ReadMemoryAllowance {
     /** Reserves memory for a response, which must not be rejected because its operation may have been applied. */
     public synchronized void takeInAnyCase(long bytes) {
         if (!released) {
-            budget.takeInAnyCase(countedOf(bytes));
+            long counted = countedOf(bytes);
+            if (counted > 0) {
+                budget.takeInAnyCase(counted);
+                chargedBytes.addAndGet(counted);
+            }
             usedBytes += bytes;
         }
     }
@@ -74,9 +85,27 @@ public final class RequestMemory implements ReadMemoryAllowance {
 
     /** Releases the memory when the request ends. Later reservations fail. Idempotent. */
     public synchronized void release() {
-        if (!released) {
-            released = true;
-            budget.release(this, beyondFree(usedBytes));
+        released = true;
+        refund();
+    }
+
+    /**
+     * Offers the memory to other requests, because the client has stopped sending the body or reading the response.
+     *
+     * @param abortIfStalled called on any thread when a request needs the memory; returns false if the client has
+     *     resumed, and otherwise closes its connection without blocking
+     */
+    public synchronized void markStalled(BooleanSupplier abortIfStalled) {
+        if (chargedBytes.get() > 0) {
+            budget.addStalled(this, abortIfStalled);
+        }
+    }
+
+    /** Returns to the budget what has been charged so far. */
+    void refund() {
+        long bytes = chargedBytes.getAndSet(0);
+        if (bytes > 0) {
+            budget.release(this, bytes);
         }
     }
 }

@@ -4,18 +4,22 @@ import static dev.tepui.storage.api.dax.RawDax.handshake;
 import static dev.tepui.storage.api.dax.RawDax.request;
 import static dev.tepui.storage.api.dax.RawDax.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients keep many connections open and use few of them. */
+/** Connections that are unused, or stalled in a request or a response, must not hold on to memory. */
 @Timeout(120)
 @IntegrationTest
 class IdleDaxConnectionsTest {
@@ -25,6 +29,7 @@ class IdleDaxConnectionsTest {
     private static final int VALUE_BYTES = 390_000;
     private static final int CLIENTS = 40;
     private static final long MEGABYTE = 1 << 20;
+    private static final int UNREAD_RESPONSES = 4;
 
     @Test
     void shouldNotRetainTheLastResponse() throws IOException {
@@ -45,6 +50,74 @@ class IdleDaxConnectionsTest {
                     .until(() -> usedBytes() < before + 50 * MEGABYTE);
             clients.forEach(RawDax::close);
         }
+    }
+
+    @Test
+    void shouldGiveTheMemoryOfUnreadResponsesToOtherRequests() throws IOException {
+        try (TestServer server = serverWithTimeout(Duration.ofHours(1))) {
+            int port = server.accelerate().port();
+            fill(server);
+            try (RawDax stalled = new RawDax(port, PATIENCE)) {
+                stall(server, stalled);
+
+                await().atMost(PATIENCE).until(() -> {
+                    server.demandMemory();
+                    return server.largeRequestsBytes() == 0;
+                });
+            }
+        }
+    }
+
+    @Test
+    void shouldGiveTheMemoryOfUnfinishedRequestsToOtherRequests() throws IOException {
+        byte[] unfinished = RawDax.getItem("large", "k".repeat(VALUE_BYTES));
+        try (TestServer server = serverWithTimeout(Duration.ofHours(1))) {
+            int port = server.accelerate().port();
+            try (RawDax stalled = new RawDax(port, PATIENCE)) {
+                stalled.send(handshake(1), Arrays.copyOf(unfinished, VALUE_BYTES));
+                await().atMost(PATIENCE)
+                        .until(() -> server.largeRequestsBytes() > VALUE_BYTES - RequestMemory.FREE_BYTES - 100);
+
+                await().atMost(PATIENCE).until(() -> {
+                    server.demandMemory();
+                    return server.largeRequestsBytes() == 0;
+                });
+
+                assertThat(stalled.isClosedByServer()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void shouldCloseTheConnectionOfAnUnreadResponseAfterTheTimeout() throws IOException {
+        try (TestServer server = serverWithTimeout(Duration.ofSeconds(2))) {
+            int port = server.accelerate().port();
+            fill(server);
+            try (RawDax stalled = new RawDax(port, PATIENCE)) {
+                stall(server, stalled);
+
+                await().atMost(PATIENCE).until(() -> server.largeRequestsBytes() == 0);
+
+                assertThatIOException().isThrownBy(() -> {
+                    for (int i = 0; i < UNREAD_RESPONSES; i++) {
+                        stalled.readFrame();
+                    }
+                });
+            }
+        }
+    }
+
+    private static TestServer serverWithTimeout(Duration timeout) {
+        return new TestServer(new ApiServerConfig("127.0.0.1", 0, 1, 100, timeout, Duration.ofHours(1), 64 << 20));
+    }
+
+    /** Requests more than the buffers of the kernel hold. */
+    private static void stall(TestServer server, RawDax client) throws IOException {
+        client.send(handshake(1));
+        for (int i = 0; i < UNREAD_RESPONSES; i++) {
+            client.send(batchGet());
+        }
+        await().atMost(PATIENCE).during(Duration.ofMillis(300)).until(() -> server.largeRequestsBytes() > 0);
     }
 
     private static void fill(TestServer server) {

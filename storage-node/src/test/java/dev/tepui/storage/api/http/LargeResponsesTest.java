@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -104,30 +106,26 @@ class LargeResponsesTest {
         }
     }
 
-    /** Two stalled clients hold the memory. Other clients' requests are still processed, except for large reads. */
+    /** Two requests hold the memory. Other clients' requests are still processed, except for large reads. */
     @Test
     void shouldServeWritesAndSmallReadsWhenMemoryIsShort() throws IOException {
         start(24 << 20);
-        try (RawConnection stalled = new RawConnection(server.port(), PATIENCE);
-                RawConnection overdrawing = new RawConnection(server.port(), PATIENCE)) {
-            stalled.send(batchGet(50));
-            await().atMost(PATIENCE).until(() -> server.largeRequestsBytes() > 24 << 20);
-            overdrawing.send(batchGet(30));
-            await().atMost(PATIENCE).until(() -> server.largeRequestsBytes() > 42 << 20);
+        awaitNothingTaken();
+        List<RequestMemory> others = List.of(server.reserve(24 << 20), server.reserve(20 << 20));
 
-            HttpResponse<String> update = server.call(
-                    "UpdateItem",
-                    "{\"TableName\":\"large\",\"Key\":{\"id\":{\"N\":\"1\"}},\"UpdateExpression\":\"ADD n :one\","
-                            + "\"ExpressionAttributeValues\":{\":one\":{\"N\":\"1\"}},\"ReturnValues\":\"ALL_NEW\"}");
-            assertThat(update.statusCode()).isEqualTo(200);
-            assertThat(update.body()).hasSizeGreaterThan(VALUE_BYTES);
-            assertThat(get(1).statusCode()).isEqualTo(400);
-            assertThat(get(1).body()).contains("ThrottlingException", "Too many concurrent large requests");
-            try (RawConnection other = new RawConnection(server.port(), PATIENCE)) {
-                assertThat(other.send(batchGet(2)).read().text()).contains("ThrottlingException");
-            }
-            assertThat(get(ITEMS).body()).isEqualTo("{}");
+        HttpResponse<String> update = server.call(
+                "UpdateItem",
+                "{\"TableName\":\"large\",\"Key\":{\"id\":{\"N\":\"1\"}},\"UpdateExpression\":\"ADD n :one\","
+                        + "\"ExpressionAttributeValues\":{\":one\":{\"N\":\"1\"}},\"ReturnValues\":\"ALL_NEW\"}");
+        assertThat(update.statusCode()).isEqualTo(200);
+        assertThat(update.body()).hasSizeGreaterThan(VALUE_BYTES);
+        assertThat(get(1).statusCode()).isEqualTo(400);
+        assertThat(get(1).body()).contains("ThrottlingException", "Too many concurrent large requests");
+        try (RawConnection other = new RawConnection(server.port(), PATIENCE)) {
+            assertThat(other.send(batchGet(2)).read().text()).contains("ThrottlingException");
         }
+        assertThat(get(ITEMS).body()).isEqualTo("{}");
+        others.forEach(RequestMemory::release);
         awaitNothingTaken();
         assertThat(get(1).body()).contains("\"n\":{\"N\":\"1\"}");
     }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
+import javax.net.SocketFactory;
 
 /** A raw connection to the API, without a client library. Sends arbitrary bytes and reads HTTP/1.1 responses. */
 public final class RawConnection implements AutoCloseable {
@@ -66,11 +67,17 @@ public final class RawConnection implements AutoCloseable {
 
     private final Socket socket;
     private final InputStream in;
+    private int aheadBytes;
 
     /** Connects to a loopback port. {@code patience} is the read timeout. */
     public RawConnection(int port, Duration patience) {
+        this(SocketFactory.getDefault(), port, patience);
+    }
+
+    /** Connects to a loopback port with a socket from the given factory. */
+    RawConnection(SocketFactory sockets, int port, Duration patience) {
         try {
-            socket = new Socket("127.0.0.1", port);
+            socket = sockets.createSocket("127.0.0.1", port);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) patience.toMillis());
             in = new BufferedInputStream(socket.getInputStream());
@@ -95,6 +102,20 @@ public final class RawConnection implements AutoCloseable {
         socket.shutdownOutput();
     }
 
+    /** Keeps the kernel from growing the receive buffer, which would hide from the server how fast the test reads. */
+    RawConnection withFixedWindow() throws IOException {
+        socket.setReceiveBufferSize(64 << 10);
+        return this;
+    }
+
+    /** Receives this many more bytes from the network. The next {@link #read} still returns them. */
+    void readAhead(int bytes) throws IOException {
+        aheadBytes += bytes;
+        in.mark(Integer.MAX_VALUE);
+        exactly(aheadBytes);
+        in.reset();
+    }
+
     /** Reads the next response to a request other than HEAD; null if the server has closed the connection. */
     public Response read() throws IOException {
         return read(true);
@@ -102,6 +123,7 @@ public final class RawConnection implements AutoCloseable {
 
     /** Reads the next response. {@code withBody} is false for a response to HEAD. */
     public Response read(boolean withBody) throws IOException {
+        aheadBytes = 0;
         String status = line();
         if (status == null) {
             return null;

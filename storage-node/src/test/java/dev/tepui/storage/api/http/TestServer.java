@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.http;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.access.AccessGate;
@@ -25,6 +26,7 @@ import dev.tepui.storage.api.policy.PolicyOperations;
 import dev.tepui.storage.api.region.GlobalTableOperations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestBudget;
+import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.api.scaling.ScalingOperations;
 import dev.tepui.storage.api.stream.StreamOperations;
@@ -318,6 +320,22 @@ public final class TestServer implements AutoCloseable {
     /** The memory that large requests currently use. */
     public long largeRequestsBytes() {
         return largeRequests.takenBytes();
+    }
+
+    /** Acts as a large request that holds this much memory until it is released. */
+    RequestMemory reserve(long bytes) {
+        RequestMemory memory = new RequestMemory(largeRequests);
+        memory.take(bytes);
+        return memory;
+    }
+
+    /** Acts as a large request that finds the budget used up, however much memory it gets from stalled clients. */
+    public void demandMemory() {
+        RequestMemory others = new RequestMemory(largeRequests);
+        others.takeInAnyCase(Integer.MAX_VALUE);
+        assertThatThrownBy(() -> new RequestMemory(largeRequests).take(2 * RequestMemory.FREE_BYTES))
+                .hasMessage("Too many concurrent large requests");
+        others.release();
     }
 
     public int port() {

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,41 @@ class RequestBudgetTest {
         holding(MIB).takeForResponse(60 * MIB);
 
         assertThatThrownBy(() -> first.take(4 * MIB)).hasMessage("Too many concurrent large requests");
+    }
+
+    @Test
+    void shouldAbortOnlyAsManyStalledRequestsAsNecessary() {
+        List<RequestMemory> stalled =
+                Stream.generate(() -> holding(8 * MIB)).limit(4).toList();
+        List<RequestMemory> aborted = new ArrayList<>();
+        stalled.forEach(request -> request.markStalled(() -> aborted.add(request)));
+
+        holding(MIB);
+        assertThat(aborted).as("after a request that could overdraw the budget").isEmpty();
+        holding(10 * MIB);
+
+        assertThat(aborted).isEqualTo(stalled.subList(0, 2));
+        stalled.forEach(RequestMemory::release);
+        assertThat(budget.takenBytes()).isEqualTo(11 * MIB);
+    }
+
+    @Test
+    void shouldTakeThePriorityFromAStalledRequest() {
+        holding(32 * MIB);
+        holding(MIB).markStalled(() -> true);
+
+        holding(20 * MIB);
+
+        assertThat(budget.takenBytes()).isEqualTo(52 * MIB);
+    }
+
+    @Test
+    void shouldKeepTheMemoryOfARequestThatHasResumed() {
+        holding(32 * MIB).markStalled(() -> false);
+        holding(MIB);
+
+        assertThatThrownBy(() -> holding(MIB)).hasMessage("Too many concurrent large requests");
+        assertThat(budget.takenBytes()).isEqualTo(33 * MIB);
     }
 
     private RequestMemory holding(long chargedBytes) {

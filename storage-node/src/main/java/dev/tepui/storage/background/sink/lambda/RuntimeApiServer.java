@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.sink.lambda;
 
 import dev.tepui.storage.background.sink.lambda.FunctionMessage.Result;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -12,9 +13,11 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -41,6 +44,9 @@ public final class RuntimeApiServer extends VerticleBase {
     /** The limit on all responses that are being read or forwarded. */
     private static final long BUFFERED_MAX_BYTES = 32L * LambdaResponse.BODY_MAX_BYTES;
 
+    /** The time for which a request body or an event may make no progress. */
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(30);
+
     private static final long SWEEP_MILLIS = 1_000;
     private static final Duration DRAIN = Duration.ofSeconds(2);
 
@@ -54,10 +60,14 @@ public final class RuntimeApiServer extends VerticleBase {
 
     private final Parts parts;
     private final HttpServerOptions options;
+    private final Duration transferTimeout;
     private final Map<HttpConnection, RuntimeConnection> authenticated = new HashMap<>();
 
     /** The time at which each connection was opened, oldest first. */
     private final SequencedMap<HttpConnection, Long> unauthenticated = new LinkedHashMap<>();
+
+    /** The responses that count towards {@link #bufferedBytes}, oldest first. */
+    private final Set<ResponseReader> buffering = new LinkedHashSet<>();
 
     private volatile HttpServer server;
     private long bufferedBytes;
@@ -65,7 +75,12 @@ public final class RuntimeApiServer extends VerticleBase {
 
     /** Creates the server, which listens once it is deployed. */
     public RuntimeApiServer(Parts parts, String host, int port) {
+        this(parts, host, port, TRANSFER_TIMEOUT);
+    }
+
+    RuntimeApiServer(Parts parts, String host, int port, Duration transferTimeout) {
         this.parts = parts;
+        this.transferTimeout = transferTimeout;
         options = new HttpServerOptions()
                 .setHost(host)
                 .setPort(port)
@@ -125,12 +140,15 @@ public final class RuntimeApiServer extends VerticleBase {
     }
 
     private void sweep() {
-        long openedBefore =
-                System.nanoTime() - Duration.ofMillis(UNAUTHENTICATED_MILLIS).toNanos();
+        long now = System.nanoTime();
+        long openedBefore = now - Duration.ofMillis(UNAUTHENTICATED_MILLIS).toNanos();
         while (!unauthenticated.isEmpty() && unauthenticated.firstEntry().getValue() - openedBefore < 0) {
             unauthenticated.pollFirstEntry().getKey().close();
         }
-        List.copyOf(authenticated.values()).forEach(RuntimeConnection::reauthorize);
+        for (RuntimeConnection connection : List.copyOf(authenticated.values())) {
+            connection.reauthorize();
+            connection.abortIfTimedOut(now, transferTimeout.toNanos());
+        }
     }
 
     private void handle(HttpServerRequest request) {
@@ -146,6 +164,7 @@ public final class RuntimeApiServer extends VerticleBase {
             RuntimeResponses.reject(request, 429, "TooManyRequests", message);
             return;
         }
+        connection.track(request.end());
         if (parsed.operation() != RuntimeRequest.Operation.RESPONSE) {
             connection.endInvocation();
         }
@@ -171,7 +190,7 @@ public final class RuntimeApiServer extends VerticleBase {
     /** Returns null if there are too many connections. */
     private RuntimeConnection admit(HttpConnection connection) {
         if (authenticated.size() < CONNECTIONS_MAX && unauthenticated.remove(connection) != null) {
-            authenticated.put(connection, new RuntimeConnection(parts, context));
+            authenticated.put(connection, new RuntimeConnection(parts, context, new TransferMonitor(connection)));
         }
         return authenticated.get(connection);
     }
@@ -180,6 +199,18 @@ public final class RuntimeApiServer extends VerticleBase {
     private void reportError(HttpServerRequest request, String requestId) {
         parts.dispatcher().instances().report(new Result(requestId, Result.Kind.THREW));
         request.end().onSuccess(read -> RuntimeResponses.accepted(request));
+    }
+
+    /** Returns whether more bytes may be buffered, after it has aborted as many stalled responses as necessary. */
+    private boolean makeRoom(int bytes) {
+        if (bufferedBytes + bytes > BUFFERED_MAX_BYTES) {
+            for (ResponseReader reader : List.copyOf(buffering)) {
+                if (bufferedBytes + bytes > BUFFERED_MAX_BYTES) {
+                    reader.abortIfStalled();
+                }
+            }
+        }
+        return bufferedBytes + bytes <= BUFFERED_MAX_BYTES;
     }
 
     /** Reads the beginning of a handler's response within the memory limit, and reports it. */
@@ -197,15 +228,30 @@ public final class RuntimeApiServer extends VerticleBase {
         }
 
         void read() {
+            buffering.add(this);
             request.handler(this::append)
                     .end()
                     .compose(read -> isRejected ? Future.<Void>succeededFuture() : report())
-                    .onComplete(done -> bufferedBytes -= body.length());
+                    .onComplete(done -> release());
+        }
+
+        void abortIfStalled() {
+            if (body.length() > 0 && !request.isEnded() && connection.monitor().abortIfStalled()) {
+                isRejected = true;
+                release();
+            }
+        }
+
+        private void release() {
+            if (buffering.remove(this)) {
+                bufferedBytes -= body.length();
+            }
         }
 
         private void append(Buffer part) {
             int length = Math.min(part.length(), LambdaResponse.BODY_MAX_BYTES - body.length());
-            if (!isRejected && bufferedBytes + length > BUFFERED_MAX_BYTES) {
+            connection.monitor().recordBytes(part.length());
+            if (!isRejected && !makeRoom(length)) {
                 isRejected = true;
                 RuntimeResponses.reject(request, 429, "TooManyRequests", "Too many large responses are in flight.");
             }

@@ -2,10 +2,13 @@ package dev.tepui.storage.background.sink.lambda;
 
 import dev.tepui.storage.background.sink.lambda.FunctionMessage.Claimed;
 import dev.tepui.storage.background.sink.lambda.FunctionMessage.Result;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The long poll and the current invocation of one connection to the Runtime API. Confined to the event loop. */
@@ -23,6 +26,7 @@ final class RuntimeConnection {
     private final RuntimeApiServer.Parts parts;
     private final FunctionInstances instances;
     private final Context context;
+    private final TransferMonitor monitor;
 
     /** Null unless the client is waiting for an event. */
     private Poll poll;
@@ -32,10 +36,41 @@ final class RuntimeConnection {
 
     private boolean closeMeansExit;
 
-    RuntimeConnection(RuntimeApiServer.Parts parts, Context context) {
+    /** The number of request bodies and events in transit. A long poll and a running handler have none. */
+    private int transfers;
+
+    /** The timeout of the event in transit. */
+    private long eventTimeoutNanos = Long.MAX_VALUE;
+
+    RuntimeConnection(RuntimeApiServer.Parts parts, Context context, TransferMonitor monitor) {
         this.parts = parts;
         this.instances = parts.dispatcher().instances();
         this.context = context;
+        this.monitor = monitor;
+    }
+
+    TransferMonitor monitor() {
+        return monitor;
+    }
+
+    /** Monitors a request body or an event until it is complete or has failed. */
+    void track(Future<Void> transfer) {
+        transfers++;
+        monitor.recordProgress(System.nanoTime());
+        transfer.onComplete(done -> {
+            transfers--;
+            monitor.recordProgress(System.nanoTime());
+        });
+    }
+
+    /**
+     * Aborts a transfer that has made no progress for the given time. An event is aborted earlier if its invocation has
+     * timed out, because the sink then builds another, and the unread events would accumulate.
+     */
+    void abortIfTimedOut(long nowNanos, long timeoutNanos) {
+        if (transfers > 0 && monitor.poll(nowNanos) > Math.min(timeoutNanos, eventTimeoutNanos)) {
+            monitor.abortIfStalled();
+        }
     }
 
     /** Records that the client has sent a request, so it is no longer running a handler. */
@@ -74,7 +109,7 @@ final class RuntimeConnection {
             Claimed empty =
                     new Claimed(UUID.randomUUID().toString(), arn, NO_RECORDS_TIMEOUT_MILLIS, NO_RECORDS, false);
             request.response().putHeader("Connection", "close");
-            RuntimeResponses.event(request, empty, parts.epochMillis().getAsLong());
+            RuntimeResponses.event(request, empty, parts.epochMillis().getAsLong(), monitor);
         }
     }
 
@@ -102,9 +137,11 @@ final class RuntimeConnection {
             instances.report(notStarted);
             return;
         }
-        RuntimeResponses.event(endPoll(), invocation, parts.epochMillis().getAsLong())
+        eventTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(invocation.timeoutMillis());
+        track(RuntimeResponses.event(endPoll(), invocation, parts.epochMillis().getAsLong(), monitor)
+                .onComplete(done -> eventTimeoutNanos = Long.MAX_VALUE)
                 .onSuccess(sent -> current = invocation.requestId())
-                .onFailure(closed -> instances.report(notStarted));
+                .onFailure(closed -> instances.report(notStarted)));
     }
 
     private final class Poll implements FunctionInstances.Instance {

@@ -1,6 +1,8 @@
 package dev.tepui.storage.background.sink.lambda;
 
 import dev.tepui.storage.background.sink.lambda.FunctionMessage.Claimed;
+import dev.tepui.storage.wire.http.ChunkedBodySender;
+import dev.tepui.storage.wire.http.TransferMonitor;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -9,19 +11,25 @@ import io.vertx.core.http.HttpServerResponse;
 
 /** Writes the responses of the Lambda Runtime API. */
 final class RuntimeResponses {
+    private static final int UNCHUNKED_MAX_BYTES = 64 * 1024;
+
     private RuntimeResponses() {}
 
     /** Responds to a request for the next invocation. The stage fails if the event was not sent completely. */
-    static Future<Void> event(HttpServerRequest request, Claimed invocation, long epochMillis) {
+    static Future<Void> event(
+            HttpServerRequest request, Claimed invocation, long epochMillis, TransferMonitor monitor) {
         String digits = invocation.requestId().replace("-", "");
         String trace = "Root=1-%08x-%s;Parent=%s;Sampled=0"
                 .formatted(epochMillis / 1_000, digits.substring(8), digits.substring(16));
-        return json(request, 200)
+        HttpServerResponse response = json(request, 200)
                 .putHeader("Lambda-Runtime-Aws-Request-Id", invocation.requestId())
                 .putHeader("Lambda-Runtime-Deadline-Ms", Long.toString(epochMillis + invocation.timeoutMillis()))
                 .putHeader("Lambda-Runtime-Invoked-Function-Arn", invocation.functionArn())
-                .putHeader("Lambda-Runtime-Trace-Id", trace)
-                .end(Buffer.buffer(invocation.event()));
+                .putHeader("Lambda-Runtime-Trace-Id", trace);
+        byte[] event = invocation.event();
+        return event.length > UNCHUNKED_MAX_BYTES
+                ? ChunkedBodySender.end(response, monitor, event, event.length)
+                : response.end(Buffer.buffer(event));
     }
 
     /** Acknowledges a result. Several clients exit on any other status, so a late result also receives this one. */

@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,9 +57,16 @@ class RuntimeApiServerTest {
 
     @BeforeEach
     void start() {
+        start(Duration.ofHours(1));
+    }
+
+    private void start(Duration transferTimeout) {
         FunctionTokens tokens = new FunctionTokens(() -> List.of("weak", "empty", "missing", "billing"), secrets::get);
         server = new RuntimeApiServer(
-                new RuntimeApiServer.Parts(dispatcher, tokens, "eu-test-1", () -> NOW), "127.0.0.1", 0);
+                new RuntimeApiServer.Parts(dispatcher, tokens, "eu-test-1", () -> NOW),
+                "127.0.0.1",
+                0,
+                transferTimeout);
         VERTX.deployVerticle(server).await();
     }
 
@@ -200,6 +210,69 @@ class RuntimeApiServerTest {
     }
 
     @Test
+    void shouldGiveTheMemoryOfStalledResponsesToOthers() throws IOException {
+        String unknown = "POST " + API + "invocation/" + UUID.randomUUID() + "/response";
+        byte[] large = new byte[LambdaResponse.BODY_MAX_BYTES];
+        for (int i = 0; i < 32; i++) {
+            new Client()
+                    .sendHead(unknown, large.length + 1)
+                    .socket
+                    .getOutputStream()
+                    .write(large);
+        }
+        // Lets the server receive the bodies, and detect that they have stalled.
+        LockSupport.parkNanos(Duration.ofSeconds(3).toNanos());
+
+        await().until(() -> new Client().send(unknown, "{}").read().status() == 202);
+
+        assertThat(clients.subList(0, 32)).filteredOn(Client::wasReset).hasSize(1);
+    }
+
+    @Test
+    void shouldCloseStalledRequestsButNeitherLongPollsNorRunningHandlers() throws IOException {
+        VERTX.undeploy(server.deploymentID()).await();
+        start(Duration.ofSeconds(1));
+        CompletableFuture<SendOutcome> outcome = invoke();
+        Client busy = new Client().send(NEXT, "");
+        Response event = busy.read();
+        Client idle = waitingClient();
+
+        Client stalledResponse = new Client().sendHead(result(event, "response"), 2);
+        Client stalledError = new Client().sendHead("POST " + API + "init/error", 2);
+        Client trickling = new Client().sendHead(result(event, "response"), 1_000_000);
+
+        await().untilAsserted(() -> assertThatThrownBy(
+                        () -> trickling.socket.getOutputStream().write(' '))
+                .isInstanceOf(SocketException.class));
+        assertThatThrownBy(stalledResponse.in::read).isInstanceOf(SocketException.class);
+        assertThatThrownBy(stalledError.in::read).isInstanceOf(SocketException.class);
+        assertThat(busy.send(result(event, "response"), "").read().status()).isEqualTo(202);
+        assertThat(outcome.join()).isEqualTo(new Accepted());
+        invoke();
+        assertThat(idle.read().body()).isEqualTo("event");
+    }
+
+    @Test
+    void shouldPassAnUnreadEventToAnotherInstanceThatReadsSlowly() throws IOException {
+        int length = 16 << 20;
+        Client stalled = waitingClient();
+        invoke(new byte[length]);
+        assertThat(stalled.in.readLine()).contains("200");
+
+        Client slow = new Client();
+        // A buffer that the kernel grows would hide from the server how fast the client reads.
+        slow.socket.setReceiveBufferSize(64 << 10);
+        slow.send(NEXT, "");
+        assertThat(slow.in.readLine()).contains("200");
+        for (int part = 0; part < 45; part++) {
+            length -= (int) slow.in.skip(32 << 10);
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+
+        assertThat(slow.in.skip(length)).isEqualTo(length);
+    }
+
+    @Test
     void shouldCloseTheOldestUnauthenticatedConnectionAndKeepInstances() throws IOException {
         Client instance = waitingClient();
         Client oldest = new Client();
@@ -242,11 +315,14 @@ class RuntimeApiServerTest {
     }
 
     private CompletableFuture<SendOutcome> invoke() {
-        Invocation invocation =
-                new Invocation("billing", "arn:billing", "event".getBytes(UTF_8), 3_000, () -> true, body -> {
-                    returned.add(body);
-                    return new Accepted();
-                });
+        return invoke("event".getBytes(UTF_8));
+    }
+
+    private CompletableFuture<SendOutcome> invoke(byte[] event) {
+        Invocation invocation = new Invocation("billing", "arn:billing", event, 3_000, () -> true, body -> {
+            returned.add(body);
+            return new Accepted();
+        });
         return dispatcher.queues().invoke(invocation).toCompletableFuture();
     }
 
@@ -270,6 +346,22 @@ class RuntimeApiServerTest {
             lines.addAll(List.of("Content-Length: " + body.length(), "", body));
             socket.getOutputStream().write(String.join("\r\n", lines).getBytes(UTF_8));
             return this;
+        }
+
+        Client sendHead(String line, int bodyBytes) throws IOException {
+            String head = line + " HTTP/1.1\r\nHost: tepui\r\nContent-Length: " + bodyBytes + "\r\n\r\n";
+            socket.getOutputStream().write(head.getBytes(UTF_8));
+            return this;
+        }
+
+        /** Sends the last byte of a body to find out. */
+        boolean wasReset() {
+            try {
+                socket.getOutputStream().write(0);
+                return in.read() < 0;
+            } catch (IOException reset) {
+                return true;
+            }
         }
 
         Response read() throws IOException {
