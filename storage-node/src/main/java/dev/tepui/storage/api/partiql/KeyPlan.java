@@ -94,6 +94,7 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
             }
             return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN, false);
         }
+        checkOrderOfPartitions(select.order(), keys, branches.ranges());
         boolean scattered =
                 branches.form() == KeyBranches.Form.SCATTERED && select.order().isEmpty();
         return new KeyPlan(
@@ -133,6 +134,18 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
             down.putIfAbsent(ordering.attribute(), ordering.descending());
         }
         return Order.of(isDown(keys.partition(), down), isDown(keys.sort(), down));
+    }
+
+    /** Partitions are read sequentially, so their items cannot be ordered by the sort key first. */
+    private static void checkOrderOfPartitions(List<Statement.Ordering> orderings, Keys keys, List<Range> ranges) {
+        if (orderings.isEmpty()
+                || isOf(keys.partition(), orderings.getFirst())
+                || ranges.stream().map(Range::partition).distinct().count() <= 1) {
+            return;
+        }
+        boolean hasPartitionKey = orderings.stream().anyMatch(ordering -> isOf(keys.partition(), ordering));
+        throw new ExpressionException("Must have hash key " + (hasPartitionKey ? "first " : "")
+                + "in ORDER BY clause when more than one hash key condition specified in WHERE clause.");
     }
 
     private static boolean isOf(List<KeyAttribute> key, Statement.Ordering ordering) {
