@@ -302,12 +302,20 @@ public final class AccessGate {
          * call never waits for the decision.
          */
         public CompletionStage<Void> permit(Call call, Operations.Entry entry) {
+            ApiError foreign = mode == Mode.REQUIRED ? null : foreignArn(call, entry);
+            if (foreign != null) {
+                return CompletableFuture.failedFuture(foreign);
+            }
             if (mode == Mode.NONE) {
                 return PERMITTED;
             }
             CompletableFuture<PlanAuthorizer> decided = ifActive(call.caller(), tenants -> {
                         if (mode == Mode.REQUIRED) {
                             call.widenScope(tenants);
+                            ApiError unreachable = foreignArn(call, entry);
+                            if (unreachable != null) {
+                                return CompletableFuture.<PlanAuthorizer>failedFuture(unreachable);
+                            }
                         }
                         return parts.authorization().permit(call, entry);
                     })
@@ -320,6 +328,11 @@ public final class AccessGate {
                             observedDenial != null ? PERMITTED : enforce(call.caller(), authorizer.authorize(plans)));
                 }
             }));
+        }
+
+        private ApiError foreignArn(Call call, Operations.Entry entry) {
+            return ForeignArns.rejection(
+                    call, entry, () -> AuthorizationHeader.region(head == null ? arrived.get() : head));
         }
 
         /**

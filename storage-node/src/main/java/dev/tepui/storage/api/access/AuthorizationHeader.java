@@ -53,6 +53,14 @@ record AuthorizationHeader(String algorithm, Map<String, String> parameters) {
         return header == null ? null : header.accessKeyId();
     }
 
+    /** The region for which a request claims to be signed; null if it is missing. */
+    static String region(RequestHead head) {
+        AuthorizationHeader header = of(head);
+        String credential = header == null ? null : header.get(CREDENTIAL);
+        String[] parts = credential == null ? new String[0] : credential.split("/");
+        return parts.length > 2 ? parts[2] : null;
+    }
+
     /** Whether a request claims to belong to a read-only session. */
     static boolean isOfReadOnlySession(RequestHead head) {
         String text = head.header("authorization");

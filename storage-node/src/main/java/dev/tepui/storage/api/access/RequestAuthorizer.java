@@ -125,6 +125,10 @@ public final class RequestAuthorizer implements Authorization {
         }
     }
 
+    static boolean worksAcrossAccounts(String operation) {
+        return CROSS_ACCOUNT.contains(operation);
+    }
+
     private CompletionStage<PlanAuthorizer> authorizeRequest(
             Call call, String operation, List<RequiredPermission> wanted, Catalogue catalogue) {
         for (RequiredPermission demand : wanted) {
@@ -132,8 +136,7 @@ public final class RequestAuthorizer implements Authorization {
                 throw denied(call.caller().principal(), demand, "because the session is read-only");
             }
             if (demand.isForeignTo(call.caller().principal())
-                    && !(CROSS_ACCOUNT.contains(operation)
-                            && catalogue.tenants().isActive(Account.of(demand.table())))) {
+                    && !(worksAcrossAccounts(operation) && catalogue.tenants().isActive(Account.of(demand.table())))) {
                 throw notGranted(call.caller().principal(), demand);
             }
         }

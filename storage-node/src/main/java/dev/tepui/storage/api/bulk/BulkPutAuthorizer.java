@@ -41,7 +41,7 @@ public record BulkPutAuthorizer(AccessGate gate, Supplier<ApiModel> model) imple
                 ReadMemoryAllowance.UNLIMITED,
                 TableUsageObserver.NONE);
         String name = BulkPutRequest.OPERATION;
-        return gate.reauthorize(call, new Operations.Entry(name, model.get().target(name), request.shape(), null))
+        return gate.reauthorize(call, new Operations.Entry(name, model.get().target(name), request.shape(), null, null))
                 .thenApply(plans -> plans == null ? null : recordCheck(plans, table));
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
  * Resolves the names and ARNs of one request to stored names, for both its authorization and its operation. Immutable.
  *
  * @param account the caller's account
- * @param tenants empty unless authorization is enforced; the account in an ARN is then ignored
+ * @param tenants empty unless authorization is enforced, so that no other account is reached
  */
 public record AccountScope(Account account, Tenants tenants) {
     private static final AccountScope OWNER = new AccountScope(Account.OWNER, Tenants.NONE);
@@ -41,7 +41,10 @@ public record AccountScope(Account account, Tenants tenants) {
         return Account.inArn(nameOrArn).map(this::reach).orElse(account);
     }
 
-    /** The owner's clients may use any unknown ID for their own account. A tenant must not learn which IDs exist. */
+    /**
+     * A tenant must not learn which IDs exist. The result is the caller's account for an ID that it cannot reach, and
+     * {@code AccessGate} rejects a request with such an ARN.
+     */
     private Account reach(Account named) {
         return tenants.find(account.isTenant() ? account : named).isPresent() ? named : account;
     }

@@ -78,6 +78,14 @@ public final class CompiledStatement {
         return index != null && TableName.isValid(TableName.resolve(index.table())) ? index : null;
     }
 
+    /** The name or ARN of the table that the statement causes a lookup of; null if there is none. */
+    public String table() {
+        if (isValid()) {
+            return statement.table();
+        }
+        return namedIndex() == null ? null : index.table();
+    }
+
     /** Whether it is a SELECT; throws DynamoDB's error if the text has a syntax error. */
     public boolean isRead() {
         if (isRead == null) {

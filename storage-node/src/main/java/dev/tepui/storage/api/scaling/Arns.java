@@ -26,7 +26,7 @@ record Arns(String region) {
         return "arn:aws:application-autoscaling:" + region + ":" + account(target) + ":scalable-target/" + target.id();
     }
 
-    /** The {@link ScalableTarget#id} in a target's ARN, whose region and account are ignored. */
+    /** The {@link ScalableTarget#id} in a target's ARN. */
     static String idIn(String targetArn) {
         return targetArn.substring(targetArn.lastIndexOf('/') + 1);
     }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.policy;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import java.util.Set;
 
@@ -23,7 +24,7 @@ record Principals(
     enum Reach {
         /** The statement does not apply. */
         NONE,
-        /** It matches only through the account, so it can deny but not allow. */
+        /** It matches only through the account, or a name in another account, so it can deny but not allow. */
         ACCOUNT,
         /** It names the principal, or all principals. */
         IDENTITY,
@@ -42,14 +43,26 @@ record Principals(
         return switch (caller) {
             case Principal.Anonymous ignored -> everyPrincipal ? Reach.ACCOUNT : Reach.NONE;
             case Principal.Root ignored -> everyPrincipal || account ? Reach.IDENTITY : Reach.NONE;
-            case Principal.ServiceAccount one -> {
-                if (!sessions.isEmpty() && sessions.contains(resource(one.arn()))) {
-                    yield Reach.SESSION;
-                }
-                boolean isNamed = everyPrincipal || !roles.isEmpty() && roles.contains(resource(one.roleArn()));
-                yield isNamed ? Reach.IDENTITY : account ? Reach.ACCOUNT : Reach.NONE;
-            }
+            case Principal.ServiceAccount one -> ofServiceAccount(one);
         };
+    }
+
+    private Reach ofServiceAccount(Principal.ServiceAccount caller) {
+        boolean hasSession = !sessions.isEmpty() && sessions.contains(resource(caller.arn()));
+        if (hasSession && isInAccountOf(caller, caller.arn())) {
+            return Reach.SESSION;
+        }
+        boolean hasRole = !roles.isEmpty() && roles.contains(resource(caller.roleArn()));
+        if (everyPrincipal || hasRole && isInAccountOf(caller, caller.roleArn())) {
+            return Reach.IDENTITY;
+        }
+        return account || hasRole || hasSession ? Reach.ACCOUNT : Reach.NONE;
+    }
+
+    /** The owner's ID stands for the resource's account, so that one manifest works in every pool. */
+    private boolean isInAccountOf(Principal caller, String arn) {
+        String named = ":" + resource(arn);
+        return identities.contains(caller.account().id() + named) || identities.contains(Account.OWNER.id() + named);
     }
 
     /**

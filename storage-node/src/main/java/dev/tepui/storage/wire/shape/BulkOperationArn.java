@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The ARNs of bulk operations. The region and account that a client sends are ignored. */
+/** The ARNs of bulk operations. */
 public final class BulkOperationArn {
     private static final Pattern FORM = Pattern.compile("arn:[^:]+:dynamodb:[^:]*:[^:]*:bulk-operation/([^:/]{1,255})");
 

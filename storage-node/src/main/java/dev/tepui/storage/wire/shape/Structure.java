@@ -1,5 +1,6 @@
 package dev.tepui.storage.wire.shape;
 
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,49 @@ public final class Structure {
         Map<String, String> strings = new java.util.LinkedHashMap<>();
         ((Map<?, ?>) value).forEach((name, text) -> strings.put((String) name, (String) text));
         return strings;
+    }
+
+    /** Returns the ARNs in the members that refer to resources, at any depth. Items and policies are not searched. */
+    public List<String> arns() {
+        List<String> arns = new ArrayList<>();
+        collectArns(arns);
+        return arns;
+    }
+
+    private void collectArns(List<String> arns) {
+        for (Shape.Member member : shape.members()) {
+            Object value = values[member.index()];
+            if (value == null) {
+                continue;
+            }
+            Shape type = member.target();
+            if (value instanceof String text && TableArn.isArn(text) && refersToResource(member)) {
+                arns.add(text);
+            } else if (value instanceof Structure nested) {
+                nested.collectArns(arns);
+            } else if (value instanceof List<?> elements && type.kind() == Shape.Kind.LIST) {
+                for (Object element : elements) {
+                    if (element instanceof Structure nested) {
+                        nested.collectArns(arns);
+                    }
+                }
+            } else if (value instanceof Map<?, ?> entries
+                    && type.kind() == Shape.Kind.MAP
+                    && type.key().isTableName()) {
+                for (Object table : entries.keySet()) {
+                    if (TableArn.isArn((String) table)) {
+                        arns.add((String) table);
+                    }
+                }
+            }
+        }
+    }
+
+    /** The source of a global table is in another region by definition. */
+    private static boolean refersToResource(Shape.Member member) {
+        String name = member.name();
+        return (member.target().isTableName() || name.endsWith("Arn") || name.endsWith("ARN"))
+                && !name.equals("GlobalTableSourceArn");
     }
 
     /** Returns the members that are present, in the model's order. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Validates and parses a table reference: a name, or an ARN {@code arn:PARTITION:dynamodb:REGION:ACCOUNT:table/NAME}.
- * The ARN's region and account are not compared with the pool's.
+ * {@code AccessGate} checks the ARN's region and account.
  */
 public final class TableArn {
     private static final String PATTERN = "[a-zA-Z0-9_.-]+";

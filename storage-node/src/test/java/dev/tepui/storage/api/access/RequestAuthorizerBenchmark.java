@@ -61,7 +61,7 @@ public class RequestAuthorizerBenchmark {
         if (call == null) {
             call = Requests.call(
                     Requests.account("shop", "web", null), operation, operation.equals("GetItem") ? GET : SELECT);
-            entry = new Operations.Entry(operation, operation, Requests.MODEL.input(operation), null);
+            entry = new Operations.Entry(operation, operation, Requests.MODEL.input(operation), null, "us-east-1");
         }
         return permissions.permit(call, entry);
     }

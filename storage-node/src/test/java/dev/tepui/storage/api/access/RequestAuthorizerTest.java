@@ -60,7 +60,7 @@ class RequestAuthorizerTest {
     private static String outcome(RequestAuthorizer permissions, Principal who, String operation, String json) {
         Call call = Requests.call(who, operation, json);
         CompletionStage<?> decision = permissions.permit(
-                call, new Operations.Entry(operation, operation, Requests.MODEL.input(operation), null));
+                call, new Operations.Entry(operation, operation, Requests.MODEL.input(operation), null, "us-east-1"));
         CompletableFuture<?> future = decision.toCompletableFuture();
         if (!future.isDone()) {
             return "later";

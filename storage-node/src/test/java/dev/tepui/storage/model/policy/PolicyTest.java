@@ -22,7 +22,7 @@ class PolicyTest {
                     "*"                                                     | ALLOWED            | SILENT | ALLOWED
                     {"AWS": "*"}                                            | ALLOWED            | SILENT | ALLOWED
                     {"AWS": "arn:aws:iam::000000000000:role/shop.orders"}   | ALLOWED            | SILENT | SILENT
-                    {"AWS": ["arn:aws:iam::123456789012:role/shop.orders"]} | ALLOWED            | SILENT | SILENT
+                    {"AWS": ["arn:aws:iam::123456789012:role/shop.orders"]} | SILENT             | SILENT | SILENT
                     {"AWS": "arn:aws:iam::000000000000:role/shop.bills"}    | SILENT             | SILENT | SILENT
                     {"AWS": "SESSION/pod-1"}                                | ALLOWED_TO_SESSION | SILENT | SILENT
                     {"AWS": "SESSION/pod-2"}                                | SILENT             | SILENT | SILENT
@@ -48,6 +48,7 @@ class PolicyTest {
                     "*"                                                  | DENIED | DENIED
                     {"AWS": "arn:aws:iam::000000000000:root"}            | DENIED | SILENT
                     {"AWS": "arn:aws:iam::000000000000:role/shop.bills"} | SILENT | SILENT
+                    {"AWS":"arn:aws:iam::123456789012:role/shop.orders"} | DENIED | SILENT
                     """)
     void shouldDenyThePrincipalsThatAStatementNames(String principal, Verdict account, Verdict unknownPeer) {
         Policy policy = policy("Deny", principal, "dynamodb:*", "*");

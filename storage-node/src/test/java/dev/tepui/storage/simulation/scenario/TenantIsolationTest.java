@@ -19,6 +19,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @IntegrationTest
 class TenantIsolationTest {
-    private static final Setup SETUP = new Setup(1, Map.of("TEPUI_ARCHIVE_SECONDS", "1")).shared();
+    private static final Setup OPEN = new Setup(1, Map.of("TEPUI_ARCHIVE_SECONDS", "1"));
+    private static final Setup SETUP = OPEN.shared();
     private static final String NO_ACCOUNT = "333333333333";
 
     private final List<Request> requests = Request.all();
@@ -83,13 +85,55 @@ class TenantIsolationTest {
         softly.assertAll();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, OWNER", "true, OWNER", "true, RED"})
+    void shouldRejectEveryArnOfAnotherAccountOrRegion(boolean isShared, SimulatedAccount account) {
+        Scripts.run(directory, isShared ? SETUP : OPEN, world -> {
+            AccountResources own = new AccountResources(world, account);
+            requests.stream()
+                    .filter(request -> request.kind().equals("set-up"))
+                    .forEach(request -> own.run(request).expecting());
+            List<String> before = own.view();
+            Map<String, String> byArn =
+                    Map.of("table", account.tableArn("orders"), "scaled", account.tableArn("scaled"), "new", "unused");
+            String local = ":us-east-1:" + account.id + ":";
+
+            for (Request template : requests) {
+                Request request = template.with(byArn).with(own.variables);
+                if (takesArn(request) && request.body().contains(local)) {
+                    checkRejected(own, request, local, ":us-east-1:" + NO_ACCOUNT + ":", "AccessDeniedException");
+                    checkRejected(own, request, local, ":ap-south-1:" + account.id + ":", "ValidationException");
+                }
+            }
+
+            softly.assertThat(own.view()).containsExactlyElementsOf(before);
+        });
+        softly.assertAll();
+    }
+
+    /** The admin API finds backups by their unique IDs, and the other parameters take only names. */
+    private static boolean takesArn(Request request) {
+        return !request.operation().contains(" ")
+                && !(request.operation().equals("ListStreams") && request.body().contains("TableName"))
+                && Stream.of("table/arn:", "GlobalTableName", "SourceTableName").noneMatch(request.body()::contains);
+    }
+
+    private void checkRejected(AccountResources own, Request request, String local, String foreign, String error) {
+        Response response = own.send(
+                new Request(request.kind(), request.operation(), request.body().replace(local, foreign), ""));
+        softly.assertThat(response.error()).as("%s: %s", request, response).isEqualTo(error);
+        softly.assertThat(response.toString())
+                .as("%s", request)
+                .containsAnyOf("belongs to the", "no resource-based policy allows");
+    }
+
     /** Refers to the other account's resources in every way. */
     private void checkReferences(AccountResources own, Request request, AccountResources other) {
         String id = other.account.id;
         Map<String, String> byArn = new HashMap<>(other.variables);
         byArn.keySet().removeAll(Set.of("mark", "ownTableId"));
         byArn.putAll(Map.of("table", other.account.tableArn("orders"), "scaled", other.account.tableArn("scaled")));
-        // The owner's clients may write any unknown account ID for their own.
+        // The owner's clients may learn which accounts exist.
         compare(own, request, byArn, other, Map.entry(id, own.account == SimulatedAccount.OWNER ? id : NO_ACCOUNT));
 
         Map<String, String> byStoredName =

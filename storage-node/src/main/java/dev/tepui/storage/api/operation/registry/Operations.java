@@ -120,8 +120,9 @@ public final class Operations {
      * An operation with its request shape.
      *
      * @param target the operation's X-Amz-Target value
+     * @param region the region whose resources the operation acts on
      */
-    public record Entry(String name, String target, Shape shape, Operation operation) {}
+    public record Entry(String name, String target, Shape shape, Operation operation, String region) {}
 
     private final PoolVersion poolVersion;
     private final TableLookup lookup;
@@ -192,8 +193,12 @@ public final class Operations {
         operations.replaceAll((name, operation) -> FencedOperation.isNeededFor(name)
                 ? new FencedOperation(operation, environment.tables(), poolVersion)
                 : operation);
+        register(model, operations, environment.encryption().region());
+    }
+
+    private void register(ApiModel model, Map<String, Operation> operations, String region) {
         operations.forEach((name, operation) ->
-                entries.put(name, new Entry(name, model.target(name), model.input(name), operation)));
+                entries.put(name, new Entry(name, model.target(name), model.input(name), operation, region)));
     }
 
     /** Whether the pool can deduplicate client retries, which requires all members to support the command for it. */
