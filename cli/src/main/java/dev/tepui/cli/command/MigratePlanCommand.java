@@ -1,5 +1,6 @@
 package dev.tepui.cli.command;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Names;
@@ -121,8 +122,9 @@ final class MigratePlanCommand implements Callable<Integer> {
     }
 
     private String awsOptions() {
-        return "--region " + region + (endpoint == null ? "" : " --endpoint-url " + endpoint)
-                + (profile == null ? "" : " --profile " + profile);
+        return Shell.command("--region", region)
+                + (endpoint == null ? "" : Shell.command(" --endpoint-url", endpoint.toString()))
+                + (profile == null ? "" : Shell.command(" --profile", profile));
     }
 
     private void validate() {

@@ -1,5 +1,6 @@
 package dev.tepui.cli.command;
 
+import dev.tepui.admin.text.Printable;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.failure.FailureText;
@@ -112,7 +113,7 @@ public final class Plugin {
                                         "'" + text + "' is not a duration such as 90s, 10m or 1h30m")))
                 .setParameterExceptionHandler((failure, arguments) -> reportUsage(failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    command.getErr().println("error: " + FailureText.of(failure));
+                    command.getErr().println("error: " + Printable.ofLines(FailureText.of(failure)));
                     return failure instanceof CommandException known ? known.exitCode() : ExitCode.FAILED;
                 });
     }

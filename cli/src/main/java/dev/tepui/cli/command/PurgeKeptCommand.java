@@ -1,5 +1,6 @@
 package dev.tepui.cli.command;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
@@ -71,8 +72,9 @@ abstract class PurgeKeptCommand extends ClusterCommand {
             throw new CommandException(
                     ExitCode.TIMEOUT,
                     "The purge is not confirmed yet. Check that the operator and the pool " + list.pool()
-                            + " are running. To withdraw the request, run: kubectl delete --namespace "
-                            + cluster.namespace() + " secret/" + Names.of(secret));
+                            + " are running. To withdraw the request, run: "
+                            + Shell.command(
+                                    "kubectl delete --namespace", cluster.namespace(), "secret/" + Names.of(secret)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.tepui.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
@@ -168,8 +169,10 @@ final class RestoreCommand extends ClusterCommand {
         String replaced = table.getStatus().getRestoreInPlace().replacedBackupARN();
         terminal.result(
                 table,
-                "The table " + Names.of(table) + " is restored. To undo that, restore it in place with --backup "
-                        + (replaced != null ? replaced : "and the ARN in status.restoreInPlace.replacedBackupARN"));
+                "The table " + Names.of(table) + " is restored. To undo that, restore it in place with "
+                        + (replaced != null
+                                ? Shell.command("--backup", replaced)
+                                : "--backup and the ARN in status.restoreInPlace.replacedBackupARN"));
     }
 
     private String warning(Cluster cluster, Table table) {

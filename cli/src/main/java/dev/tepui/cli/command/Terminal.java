@@ -2,6 +2,7 @@ package dev.tepui.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.text.Printable;
 import dev.tepui.cli.command.Plugin.Format;
 import dev.tepui.cli.failure.CommandException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -11,7 +12,10 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** Writes results to standard output, and everything else to standard error, so that results can be piped. */
+/**
+ * Writes results to standard output, and everything else to standard error, so that results can be piped. Text is
+ * escaped, because it can contain item keys and other users' messages.
+ */
 final class Terminal {
     private static final int PROGRESS_COLUMNS = 79;
 
@@ -33,7 +37,7 @@ final class Terminal {
     void result(Object value, String text) {
         out.print(
                 switch (format) {
-                    case text -> text.endsWith("\n") ? text : text + "\n";
+                    case text -> Printable.ofLines(text.endsWith("\n") ? text : text + "\n");
                     case json -> json(value).toPrettyString() + "\n";
                     case yaml -> serialization.asYaml(json(value));
                 });
@@ -55,7 +59,7 @@ final class Terminal {
     }
 
     void note(String text) {
-        err.println(text);
+        err.println(Printable.ofLines(text));
     }
 
     /** Shows a changed line. On a terminal, it replaces the previous one. */
@@ -70,7 +74,7 @@ final class Terminal {
         }
         // A line that wraps could not be replaced, so it stays.
         lineOpen = line.length() <= PROGRESS_COLUMNS;
-        err.print("\r\u001b[K" + line + (lineOpen ? "" : "\n"));
+        err.print("\r\u001b[K" + Printable.ofLines(line) + (lineOpen ? "" : "\n"));
         err.flush();
     }
 
@@ -87,7 +91,7 @@ final class Terminal {
      * @param flag how a script confirms instead
      */
     void confirm(String question, String expected, String flag) throws IOException {
-        err.print(question + " Type '" + expected + "' to continue: ");
+        err.print(Printable.ofLines(question + " Type '" + expected + "' to continue: "));
         err.flush();
         String typed = in.readLine();
         if (typed == null) {

@@ -1,5 +1,6 @@
 package dev.tepui.cli.command;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.Progress;
@@ -47,7 +48,11 @@ final class WaitOptions {
 
     /** The kubectl command that applies a verb to one of Tepui's resources. */
     static String kubectl(String verb, HasMetadata resource) {
-        return "kubectl " + verb + " --namespace " + resource.getMetadata().getNamespace() + " "
-                + resource.getKind().toLowerCase(Locale.ROOT) + ".tepui.dev/" + Names.of(resource);
+        return Shell.command(
+                "kubectl",
+                verb,
+                "--namespace",
+                resource.getMetadata().getNamespace(),
+                resource.getKind().toLowerCase(Locale.ROOT) + ".tepui.dev/" + Names.of(resource));
     }
 }

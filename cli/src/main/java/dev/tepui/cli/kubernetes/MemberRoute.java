@@ -1,5 +1,6 @@
 package dev.tepui.cli.kubernetes;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.PoolTls;
@@ -26,7 +27,8 @@ record MemberRoute(Cluster cluster, StoragePool pool) implements PoolRoute {
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && Readiness.isPodReady(pod))
                 .toList();
         if (ready.isEmpty()) {
-            throw new CommandException("No member of the pool is ready. See why with: kubectl tepui status " + name());
+            throw new CommandException(
+                    "No member of the pool is ready. See why with: " + Shell.command("kubectl tepui status", name()));
         }
         return ready;
     }

@@ -1,5 +1,6 @@
 package dev.tepui.cli.kubernetes;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.manifest.Names;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -81,7 +82,8 @@ final class RelayRoute implements PoolRoute {
                     route.pod,
                     Readiness::isPodReady,
                     RUNNING_WITHIN,
-                    "The relay has not started. See why with: kubectl events --for pod/" + Names.of(route.pod));
+                    "The relay has not started. See why with: "
+                            + Shell.command("kubectl events --for", "pod/" + Names.of(route.pod)));
         } catch (CommandException e) {
             route.close();
             throw e;

@@ -1,5 +1,6 @@
 package dev.tepui.cli.migration;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.migration.Check.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class SourceChecks {
         List<Check> checks = new ArrayList<>(observed.permissions());
         checks.add(stream(
                 observed,
-                "\n  aws dynamodb update-table --table-name " + table.tableName() + " " + awsOptions
+                "\n  " + Shell.command("aws dynamodb update-table --table-name", table.tableName()) + " " + awsOptions
                         + " --stream-specification StreamEnabled="));
         if (!table.replicas().isEmpty()) {
             checks.add(new Check(

@@ -1,5 +1,6 @@
 package dev.tepui.cli.migration;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.kubernetes.CaBundle;
 import dev.tepui.cli.kubernetes.Credentials;
@@ -86,9 +87,13 @@ public record SourceCredentials(AwsCredentialsProvider provider, TrustManager[] 
                 : new Check(
                         Result.FAILED,
                         SUBJECT,
-                        "The Secret " + name
-                                + " lacks the label that permits Tables to use it:\n  kubectl label secret "
-                                + name + " " + LABEL + " --overwrite --namespace "
-                                + secret.getMetadata().getNamespace());
+                        "The Secret " + name + " lacks the label that permits Tables to use it:\n  "
+                                + Shell.command(
+                                        "kubectl label secret",
+                                        name,
+                                        LABEL,
+                                        "--overwrite",
+                                        "--namespace",
+                                        secret.getMetadata().getNamespace()));
     }
 }

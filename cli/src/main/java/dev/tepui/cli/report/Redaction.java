@@ -32,7 +32,7 @@ final class Redaction {
 
     /** Keeps the scheme, host and port. Webhooks have their secret in the path or the query. */
     private static final Pattern URL =
-            Pattern.compile("(?i)\\b(https?://)(?:[^\\s\"/]*@)?([^\\s\"/?#\\\\]*)([/?#][^\\s\"\\\\]+)?");
+            Pattern.compile("(?i)\\b(https?://)(?:[^\\s\"/?#]*@)?([^\\s\"/?#\\\\]*)([/?#][^\\s\"\\\\]+)?");
 
     private static final Pattern KEY_ID_OR_TOKEN =
             Pattern.compile("\\b(A[KS]IA[A-Z0-9]{16,}|eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]*)");

@@ -1,5 +1,6 @@
 package dev.tepui.cli.view;
 
+import dev.tepui.admin.text.Shell;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +42,7 @@ public record ClientEnvironment(Map<String, String> variables) {
     public String script() {
         return "unset " + String.join(" ", CONFLICTING) + "\n"
                 + variables.entrySet().stream()
-                        .map(variable -> "export " + variable.getKey() + "='"
-                                + variable.getValue().replace("'", "'\\''") + "'\n")
+                        .map(variable -> "export " + variable.getKey() + "=" + Shell.quote(variable.getValue()) + "\n")
                         .collect(Collectors.joining());
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.cli.view;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.PoolZone;
@@ -93,10 +94,12 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
                 .toList();
         if (!empty.isEmpty()) {
             return "The members get them when you delete their new PVCs, from which they have never served:\n"
-                    + "  kubectl delete --namespace "
-                    + empty.getFirst().getMetadata().getNamespace()
+                    + Shell.command(
+                            "  kubectl delete --namespace",
+                            empty.getFirst().getMetadata().getNamespace())
                     + empty.stream()
-                            .map(claim -> " pvc/" + Names.of(claim) + " pod/" + VolumeLabels.podOf(claim))
+                            .map(claim ->
+                                    Shell.command("", "pvc/" + Names.of(claim), "pod/" + VolumeLabels.podOf(claim)))
                             .collect(Collectors.joining());
         }
         return selection

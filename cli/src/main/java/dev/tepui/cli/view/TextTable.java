@@ -1,5 +1,6 @@
 package dev.tepui.cli.view;
 
+import dev.tepui.admin.text.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class TextTable {
 
     public TextTable row(Object... cells) {
         rows.add(Arrays.stream(cells)
-                .map(cell -> cell == null ? "-" : cell.toString())
+                .map(cell -> cell == null ? "-" : Printable.of(cell.toString()))
                 .toList());
         return this;
     }

@@ -1,5 +1,6 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.admin.text.Printable;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.status.Notice;
 import io.fabric8.kubernetes.api.model.Event;
@@ -40,7 +41,7 @@ final class EventRecorder {
 
     private Event event(HasMetadata about, Notice notice) {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        String message = notice.message();
+        String message = Printable.of(notice.message());
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(about.getMetadata().getNamespace())

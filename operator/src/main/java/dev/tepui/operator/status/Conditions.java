@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.admin.text.Printable;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -105,7 +106,7 @@ public final class Conditions {
                 .withType(fact.type().value())
                 .withStatus(fact.truth().value())
                 .withReason(fact.reason().value())
-                .withMessage(fact.message())
+                .withMessage(Printable.of(fact.message()))
                 .withObservedGeneration(generation)
                 .withLastTransitionTime(since)
                 .build();

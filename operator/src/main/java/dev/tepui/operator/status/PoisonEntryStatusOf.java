@@ -80,8 +80,6 @@ final class PoisonEntryStatusOf {
                 .map(entry -> entry.status().token())
                 .collect(Collectors.joining(","));
         return " A fixed release or more memory may let the members continue. Otherwise confirm the rejection, which"
-                + " loses no acknowledged write: kubectl annotate --overwrite --namespace "
-                + pool.getMetadata().getNamespace() + " storagepool "
-                + pool.getMetadata().getName() + " " + Annotations.REJECT_ENTRIES + "=" + tokens;
+                + " loses no acknowledged write: " + AnnotateCommand.of(pool, Annotations.REJECT_ENTRIES, tokens);
     }
 }

@@ -91,10 +91,8 @@ final class QuorumLossStatusOf {
                 : "writes acknowledged after " + status.writesAtRiskSince();
         return (mayReturn ? "If an unreachable member returns with its volume, nothing is lost. " : "")
                 + "A forced recovery continues from the surviving replicas, discards the data of the lost members,"
-                + " and may lose " + risk + ". To confirm it: kubectl annotate --overwrite --namespace "
-                + pool.getMetadata().getNamespace() + " storagepool "
-                + pool.getMetadata().getName() + " "
-                + Annotations.FORCE_RECOVERY + "=" + status.token();
+                + " and may lose " + risk + ". To confirm it: "
+                + AnnotateCommand.of(pool, Annotations.FORCE_RECOVERY, status.token());
     }
 
     private static List<LostMember> lostMembers(ObservedPool observed, QuorumLoss loss) {

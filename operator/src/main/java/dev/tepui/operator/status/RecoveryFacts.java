@@ -2,6 +2,7 @@ package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.RecoveryState;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedPool;
@@ -46,10 +47,16 @@ final class RecoveryFacts {
                         + (unnamed > 0 ? " and " + unnamed + " more" : "")
                         + ". spec.objectStore.recovery.policy restores them (Restore) or starts them empty (Skip). The"
                         + " Ready condition of each Table lists its own choices. If only tables without a Table"
-                        + " resource remain and you do not need them, run: kubectl patch storagepool " + pool.getName()
-                        + " -n "
-                        + pool.getNamespace() + " --type merge -p"
-                        + " '{\"spec\":{\"objectStore\":{\"recovery\":{\"policy\":\"Skip\"}}}}'");
+                        + " resource remain and you do not need them, run: "
+                        + Shell.command(
+                                "kubectl patch storagepool",
+                                pool.getName(),
+                                "-n",
+                                pool.getNamespace(),
+                                "--type",
+                                "merge",
+                                "-p",
+                                "{\"spec\":{\"objectStore\":{\"recovery\":{\"policy\":\"Skip\"}}}}"));
     }
 
     private static Optional<Fact> missingKey(ObservedPool observed) {

@@ -1,6 +1,7 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -87,8 +88,11 @@ final class ServingFact {
                                 && plan.change().status().phase() != Phase.Finishing
                         || !observed.lostVolumes().isEmpty()
                 ? List.of()
-                : List.of("If a volume is on a node that will not return, run: kubectl tepui replace --namespace "
-                        + names.namespace() + " --pool " + names.name() + " " + String.join(" ", stranded));
+                : List.of("If a volume is on a node that will not return, run: "
+                        + Shell.command(
+                                "kubectl tepui replace --namespace",
+                                Stream.concat(Stream.of(names.namespace(), "--pool", names.name()), stranded.stream())
+                                        .toArray(String[]::new)));
     }
 
     /** The first elections of a new pool belong to its bootstrap, and are no reason for a warning unless they last. */

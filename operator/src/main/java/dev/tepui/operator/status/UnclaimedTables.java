@@ -1,6 +1,7 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.TableState;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.naming.Tenancy;
 import java.util.List;
@@ -34,8 +35,9 @@ public final class UnclaimedTables {
                 "TableWithoutResource",
                 "Tables have no Table resource: "
                         + names.stream().limit(NAMED_MAX).collect(Collectors.joining(", ")) + more
-                        + ". To manage one again, apply its manifest: kubectl apply -n " + tenancy.namespace()
-                        + " -f MANIFEST. To delete it, then run: kubectl delete -n " + tenancy.namespace()
-                        + " -f MANIFEST"));
+                        + ". To manage one again, apply its manifest: "
+                        + Shell.command("kubectl apply -n", tenancy.namespace(), "-f", "MANIFEST")
+                        + ". To delete it, then run: "
+                        + Shell.command("kubectl delete -n", tenancy.namespace(), "-f", "MANIFEST")));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.AccessSecret;
 import dev.tepui.operator.naming.Annotations;
@@ -223,9 +224,14 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
         }
         return Labels.holdsExternalCredentials(secretOrNull)
                 ? Optional.empty()
-                : Optional.of(subject + " lacks the label that permits Tables to use it. Add it with: kubectl label"
-                        + " secret " + reference.secret() + " " + LABEL + " --overwrite --namespace "
-                        + secretOrNull.getMetadata().getNamespace());
+                : Optional.of(subject + " lacks the label that permits Tables to use it. Add it with: "
+                        + Shell.command(
+                                "kubectl label secret",
+                                reference.secret(),
+                                LABEL,
+                                "--overwrite",
+                                "--namespace",
+                                secretOrNull.getMetadata().getNamespace()));
     }
 
     /** Members identify a function by the name of its Secret, so either function would receive both tables' changes. */

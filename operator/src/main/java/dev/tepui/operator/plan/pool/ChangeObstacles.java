@@ -1,5 +1,6 @@
 package dev.tepui.operator.plan.pool;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
@@ -131,9 +132,12 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                 .sorted()
                 .map(name -> name + " is still terminating on the node "
                         + observed.pods().get(name).node()
-                        + ". If that node is powered off, delete the Node or run:"
-                        + " kubectl delete pod --force --namespace "
-                        + observed.pool().getMetadata().getNamespace() + " " + name + ".")
+                        + ". If that node is powered off, delete the Node or run: "
+                        + Shell.command(
+                                "kubectl delete pod --force --namespace",
+                                observed.pool().getMetadata().getNamespace(),
+                                name)
+                        + ".")
                 .toList();
     }
 

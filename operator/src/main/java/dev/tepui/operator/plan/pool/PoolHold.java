@@ -1,5 +1,6 @@
 package dev.tepui.operator.plan.pool;
 
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -103,8 +104,9 @@ public final class PoolHold {
 
     /** The sentences about the commands for released volumes, each after a space. */
     public static String reattachment(PoolNames pool) {
-        String arguments = " --namespace " + pool.namespace() + " " + pool.name() + ".";
-        return " To reattach the released volumes, run: kubectl tepui reattach" + arguments
-                + " To discard them, run: kubectl tepui purge volumes" + arguments;
+        return " To reattach the released volumes, run: "
+                + Shell.command("kubectl tepui reattach --namespace", pool.namespace(), pool.name())
+                + ". To discard them, run: "
+                + Shell.command("kubectl tepui purge volumes --namespace", pool.namespace(), pool.name()) + ".";
     }
 }

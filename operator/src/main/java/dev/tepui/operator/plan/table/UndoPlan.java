@@ -2,6 +2,7 @@ package dev.tepui.operator.plan.table;
 
 import dev.tepui.admin.KeptState;
 import dev.tepui.admin.TableState;
+import dev.tepui.admin.text.Shell;
 import dev.tepui.crd.v1alpha1.AttributeDefinition;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.KeySchemaElement;
@@ -125,7 +126,7 @@ public sealed interface UndoPlan {
                 ConditionReason.UNDO_BLOCKED,
                 "The table is not created empty: the pool kept its predecessor, but deleted that at "
                         + Instant.ofEpochSecond(kept.evictedAt().longValue())
-                        + " to free disk space. To restore a backup, set spec.restoreFrom. To start empty, run:"
-                        + " kubectl tepui purge table " + kept.name());
+                        + " to free disk space. To restore a backup, set spec.restoreFrom. To start empty, run: "
+                        + Shell.command("kubectl tepui purge table", kept.name()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.sink;
 
+import dev.tepui.admin.text.Printable;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.identity.ResourceArns;
@@ -50,8 +51,8 @@ final class ChangeEvents {
     /** Returns the event for a dead-letter target, which also names the failed destination and the reason. */
     CloudEvent deadLetter(int group, Change change, SendOutcome.Failed reason, String destination) {
         CloudEventBuilder event = builder(group, change)
-                .withExtension("tepuierrordest", printable(destination))
-                .withExtension("tepuierrorreason", printable(reason.reason()));
+                .withExtension("tepuierrordest", Printable.of(destination))
+                .withExtension("tepuierrorreason", Printable.of(reason.reason()));
         if (reason.status() != SendOutcome.NO_STATUS) {
             event.withExtension("tepuierrorcode", reason.status());
         }
@@ -70,17 +71,18 @@ final class ChangeEvents {
                 .withId(records.id(group, change))
                 .withSource(source)
                 .withType(TYPE + change.kind().name())
-                .withSubject(printable(new String(subject.toBytes(), StandardCharsets.UTF_8)))
+                .withSubject(Printable.of(new String(subject.toBytes(), StandardCharsets.UTF_8)))
                 .withTime(Instant.ofEpochMilli(change.atMillis()).atOffset(ZoneOffset.UTC))
                 .withExtension(
-                        "partitionkey", printable(text(key.values().iterator().next())))
+                        "partitionkey",
+                        Printable.of(text(key.values().iterator().next())))
                 .withExtension("sequence", SequenceNumber.of(change.position()))
                 .withExtension("tepuireplicated", isReplicated)
                 .withData(JSON, record.toBytes());
         if (change.cause() == Change.Cause.BACKFILL) {
             event.withExtension("tepuisnapshot", true);
         }
-        return origin == null ? event : event.withExtension("tepuioriginregion", printable(origin));
+        return origin == null ? event : event.withExtension("tepuioriginregion", Printable.of(origin));
     }
 
     private static String text(AttributeValue value) {
@@ -90,22 +92,5 @@ final class ChangeEvents {
             case AttributeValue.B(var bytes) -> Base64.getEncoder().encodeToString(bytes.array());
             default -> throw new IllegalArgumentException("invalid type for a key attribute: " + value.typeName());
         };
-    }
-
-    /** Replaces the characters that CloudEvents attributes forbid with JSON escapes. */
-    static String printable(String text) {
-        StringBuilder out = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> {
-            boolean surrogate = c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
-            boolean noncharacter = (c & 0xFFFE) == 0xFFFE || c >= 0xFDD0 && c <= 0xFDEF;
-            if (Character.isISOControl(c) || surrogate || noncharacter) {
-                for (char unit : Character.toChars(c)) {
-                    out.append(String.format("\\u%04x", (int) unit));
-                }
-            } else {
-                out.appendCodePoint(c);
-            }
-        });
-        return out.toString();
     }
 }

@@ -2,6 +2,7 @@ package dev.tepui.storage.background.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.admin.text.Printable;
 import dev.tepui.storage.background.sink.destination.SendOutcome;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
@@ -147,7 +148,7 @@ class ChangeEventsTest {
 
     @Test
     void shouldEscapeCharactersForbiddenInAttributes() {
-        assertThat(ChangeEvents.printable("a\tb\u007F\uD800\uFFFE\uFDD0 é😀"))
+        assertThat(Printable.of("a\tb\u007F\uD800\uFFFE\uFDD0 é😀"))
                 .isEqualTo("a\\u0009b\\u007f\\ud800\\ufffe\\ufdd0 é😀");
     }
 
