@@ -66,7 +66,9 @@ enum LateChanges {
         }
         if (this == DELAYED_RECORDS) {
             JsonNode status = pools.awaitStatus(table, "the conflict", now -> now.has("problem"));
-            assertThat(status.at("/problem/message").asText()).contains("writes found: 1)", "customer-15");
+            assertThat(status.at("/problem/message").asText())
+                    .contains("writes found: 1)", "Their stream records")
+                    .doesNotContain("customer-15");
         } else {
             assertThat(pools.status(table).has("problem")).as(table).isFalse();
         }

@@ -378,10 +378,10 @@ public record Configuration(
                     return url;
                 }
             } catch (IllegalArgumentException notAUrl) {
-                problem(name + " is not a valid URL: " + notAUrl.getMessage());
+                problem(name + " is not a valid URL");
                 return null;
             }
-            problem(name + " must be an " + String.join(" or ", schemes) + " URL, not '" + value + "'");
+            problem(name + " must be an " + String.join(" or ", schemes) + " URL");
             return null;
         }
     }

@@ -51,6 +51,9 @@ public final class AuditLog {
             "TransactWriteItems",
             "UpdateItem");
 
+    /** The table-level operations whose requests contain attribute values. */
+    private static final Set<String> WITH_EXPRESSIONS = Set.of("ExportTableToPointInTime", "StartBulkPutItems");
+
     /**
      * A completed request.
      *
@@ -187,8 +190,10 @@ public final class AuditLog {
                     .endObject();
         }
         if (event.call() != null) {
+            // Denied item requests are always logged, but their keys only if item requests are audited.
+            boolean showsKeys = isEnabledFor(event.operation(), false) && event.isValidated();
             String parameters = AuditedParameters.of(
-                    event.call().request().shape(), event.call().body(), event.isValidated());
+                    event.call().request().shape(), event.call().body(), showsKeys);
             if (parameters != null) {
                 out.name("requestParameters").json(parameters);
             }
@@ -235,7 +240,9 @@ public final class AuditLog {
     /** Authentication errors can quote a session token, and the errors of item requests can quote values. */
     private static String message(Event event) {
         ApiError.Type type = event.error().type();
-        boolean canQuoteValues = ITEM_OPERATIONS.contains(event.operation()) && !type.isAccessError();
+        boolean canQuoteValues = ITEM_OPERATIONS.contains(event.operation())
+                ? !type.isAccessError()
+                : type == ApiError.Type.VALIDATION && WITH_EXPRESSIONS.contains(event.operation());
         return type.isAuthenticationError() || canQuoteValues
                 ? null
                 : event.error().getMessage();

@@ -44,20 +44,20 @@ final class AuditedParameters {
     /** Keeps a log line readable. */
     private static final int MAX_CHARACTERS = 100_000;
 
-    private final boolean isValidated;
+    private final boolean showsKeys;
 
-    private AuditedParameters(boolean isValidated) {
-        this.isValidated = isValidated;
+    private AuditedParameters(boolean showsKeys) {
+        this.showsKeys = showsKeys;
     }
 
     /**
      * The JSON to log for a request, without the members that its shape does not define.
      *
-     * @param isValidated whether the request has passed validation. Otherwise its keys, expressions and statements can
-     *     contain any value, and are hidden
+     * @param showsKeys whether to log keys, expressions and statements. They can contain any value unless the request
+     *     has passed validation
      * @return null if the request is too deeply nested or too long to log
      */
-    static String of(Shape shape, byte[] body, boolean isValidated) {
+    static String of(Shape shape, byte[] body, boolean showsKeys) {
         if (body.length == 0) {
             return "{}";
         }
@@ -65,7 +65,7 @@ final class AuditedParameters {
             return null;
         }
         try {
-            String json = new AuditedParameters(isValidated)
+            String json = new AuditedParameters(showsKeys)
                     .structure(shape, new JsonObject(Buffer.buffer(body)))
                     .encode();
             return json.length() > MAX_CHARACTERS ? null : json;
@@ -88,7 +88,7 @@ final class AuditedParameters {
     private Object member(Shape.Member member, Object value) {
         String name = member.name();
         boolean needsValidation = KEYS.contains(name) || name.equals(STATEMENT) || name.endsWith("Expression");
-        if (VALUES.contains(name) || needsValidation && !isValidated) {
+        if (VALUES.contains(name) || needsValidation && !showsKeys) {
             return HIDDEN;
         }
         if (OF_VALUES.contains(name)) {

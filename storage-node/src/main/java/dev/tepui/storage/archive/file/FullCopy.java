@@ -36,7 +36,7 @@ public final class FullCopy {
     public void add(Bytes item) {
         Bytes position = keys.positionOf(item);
         if (last != null && last.compareTo(position) >= 0) {
-            throw new IllegalArgumentException("items out of order: " + position + " after " + last);
+            throw new IllegalArgumentException("items out of order");
         }
         last = position;
         content.putBytes(position.array()).putBytes(item.array());

@@ -1,11 +1,13 @@
 package dev.tepui.storage.background.importexport;
 
+import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.wire.json.JsonText;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /** Collects the item errors of an import, in the line format of DynamoDB's import log. Not thread-safe. */
 final class ImportErrors {
@@ -14,6 +16,12 @@ final class ImportErrors {
 
     /** Some messages quote a value, which can be larger than the whole report may be. */
     private static final int MESSAGE_MAX_LENGTH = 2000;
+
+    /** The starts of the messages about keys, sizes and compression, which name only the table's definition. */
+    private static final Pattern WITHOUT_DATA = Pattern.compile("One or more parameter values were invalid: "
+            + "(Missing the key|Type mismatch for|Size of hashkey|Aggregated size)"
+            + "|One or more parameter values are not valid\\. (The AttributeValue for a key|A value specified for a)"
+            + "|The rest of the file cannot be read: The file (is|needs) |" + Pattern.quote(ItemSize.TOO_LARGE));
 
     private final String bucket;
     private final String importArn;
@@ -62,17 +70,24 @@ final class ImportErrors {
         return report.toByteArray();
     }
 
-    String first() {
-        return report.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("");
+    String describeFirst() {
+        return describeFirst(report());
     }
 
-    /** Returns the file and the message of the first error in a report. */
+    /**
+     * Returns the place of the first error in a report, and its message if that cannot quote the file. The result is
+     * shown to users who may not read the items.
+     */
     static String describeFirst(InputStream report) throws IOException {
-        JsonObject error = new JsonObject(new String(report.readNBytes(REPORT_MAX_BYTES), StandardCharsets.UTF_8)
-                .lines()
-                .findFirst()
-                .orElseThrow());
+        return describeFirst(report.readNBytes(REPORT_MAX_BYTES));
+    }
+
+    private static String describeFirst(byte[] report) {
+        JsonObject error = new JsonObject(
+                new String(report, StandardCharsets.UTF_8).lines().findFirst().orElseThrow());
+        JsonObject place = error.getJsonObject("itemS3Pointer");
         String message = error.getJsonArray("errorMessages").getString(0);
-        return error.getJsonObject("itemS3Pointer").getString("key") + ": " + message;
+        return place.getString("key") + " at item index " + place.getLong("itemIndex")
+                + (WITHOUT_DATA.matcher(message).lookingAt() ? ": " + message : ".");
     }
 }

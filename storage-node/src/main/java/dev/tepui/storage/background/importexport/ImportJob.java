@@ -8,12 +8,12 @@ import dev.tepui.storage.background.job.JobWork;
 import dev.tepui.storage.background.job.NewTableTarget;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.background.runner.ItemLoader;
-import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.io.IOException;
@@ -118,7 +118,7 @@ final class ImportJob implements JobWork {
         return names;
     }
 
-    /** A read-only bucket must not fail the import, so the errors are logged instead. */
+    /** A read-only bucket must not fail the import, so the place of the first error is logged instead. */
     private void report(ObjectStore bucket, Job job, int part, ImportErrors errors) {
         if (errors.isEmpty()) {
             return;
@@ -130,7 +130,7 @@ final class ImportJob implements JobWork {
                     "cannot write the import error report to the bucket job={} part={} first={}",
                     job.id(),
                     part,
-                    errors.first(),
+                    errors.describeFirst(),
                     denied);
         }
     }
@@ -161,7 +161,8 @@ final class ImportJob implements JobWork {
                 return " The first error is in " + ImportErrors.describeFirst(report);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot read the import error report job={} reason={}", job.id(), FailureText.of(e));
+            // A parser's message can quote the report.
+            LOG.warn("cannot read the import error report job={} reason={}", job.id(), FailureReason.of(e));
             return "";
         }
     }

@@ -18,7 +18,6 @@ record ItemKeys(KeyCodec codec) {
         try {
             return codec.encode(item.attributes()).position();
         } catch (IllegalArgumentException mistyped) {
-            // The codec's message contains the value, which must not reach the status.
             throw new MigrationException(
                     Problems.INVALID_ITEM,
                     "An item does not have the table's key attributes. Check spec.migration.copy.export.");

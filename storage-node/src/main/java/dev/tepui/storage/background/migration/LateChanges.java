@@ -36,7 +36,7 @@ record LateChanges(long arrivedMillis, long readMillis, RunnerState.Unapplied un
         return new LateChanges(arrivedMillis, Math.max(readMillis, millis), unapplied);
     }
 
-    LateChanges withUnapplied(long count, List<String> keys) {
-        return new LateChanges(arrivedMillis, readMillis, unapplied.plus(count, keys));
+    LateChanges withUnapplied(long count, List<String> records) {
+        return new LateChanges(arrivedMillis, readMillis, unapplied.plus(count, records));
     }
 }

@@ -66,14 +66,18 @@ final class Problems {
                         + " as during a rollback.");
         return new Problem(
                 foreign.isEmpty() ? "LateChangesNotApplied" : "SourceWrittenAfterCutover",
-                foreign + late + "Do not replay the writes, because this table's items may be newer. Compare each item"
-                        + " with its records in the source's stream, and merge what is missing. The members log the"
-                        + " keys.");
+                foreign + late + "Do not replay the writes, because this table's items may be newer. Read each record"
+                        + " from the source's stream within 24 hours, compare it with the item, and merge what is"
+                        + " missing. The members log the records.");
     }
 
     private static String finding(RunnerState.Unapplied writes, String summary, String detail) {
-        String keys = writes.keys().isEmpty() ? "" : "Their keys include " + String.join(", ", writes.keys()) + ". ";
-        return writes.count() == 0 ? "" : summary + " (writes found: " + writes.count() + "). " + keys + detail + " ";
+        String records = writes.records().isEmpty()
+                ? ""
+                : "Their stream records (shard/sequence number) include " + String.join(", ", writes.records()) + ". ";
+        return writes.count() == 0
+                ? ""
+                : summary + " (writes found: " + writes.count() + "). " + records + detail + " ";
     }
 
     static Problem reverseReplication(String failure) {

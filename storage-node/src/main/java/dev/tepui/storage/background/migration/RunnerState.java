@@ -32,23 +32,23 @@ record RunnerState(
     /**
      * Writes to the source that have not been applied.
      *
-     * @param keys the first few of their keys, as JSON
+     * @param records the first few, by their addresses in the stream
      */
-    record Unapplied(long count, List<String> keys) {
+    record Unapplied(long count, List<String> records) {
         static final Unapplied NONE = new Unapplied(0, List.of());
-        private static final int KEYS_MAX = 10;
-        private static final int KEY_MAX_LENGTH = 200;
+        private static final int RECORDS_MAX = 10;
+        private static final int ADDRESS_MAX_LENGTH = 200;
 
-        private static String shortened(String key) {
-            return key.length() > KEY_MAX_LENGTH ? key.substring(0, KEY_MAX_LENGTH) + "…" : key;
+        private static String shortened(String address) {
+            return address.length() > ADDRESS_MAX_LENGTH ? address.substring(0, ADDRESS_MAX_LENGTH) + "…" : address;
         }
 
-        Unapplied plus(long more, List<String> moreKeys) {
+        Unapplied plus(long more, List<String> moreRecords) {
             return new Unapplied(
                     count + more,
-                    Stream.concat(keys.stream(), moreKeys.stream().map(Unapplied::shortened))
+                    Stream.concat(records.stream(), moreRecords.stream().map(Unapplied::shortened))
                             .distinct()
-                            .limit(KEYS_MAX)
+                            .limit(RECORDS_MAX)
                             .toList());
         }
     }
@@ -106,9 +106,9 @@ record RunnerState(
         return new RunnerState(sourceId, position, copy, unverified, gap, verification, unapplied, late);
     }
 
-    RunnerState withUnapplied(long count, List<String> keys) {
+    RunnerState withUnapplied(long count, List<String> records) {
         return new RunnerState(
-                sourceId, stream, copy, unverified, gap, verification, unapplied.plus(count, keys), late);
+                sourceId, stream, copy, unverified, gap, verification, unapplied.plus(count, records), late);
     }
 
     RunnerState withLate(LateChanges changed) {
@@ -125,7 +125,7 @@ record RunnerState(
             return this;
         }
         Unapplied all =
-                unapplied.plus(late.unapplied().count(), late.unapplied().keys());
+                unapplied.plus(late.unapplied().count(), late.unapplied().records());
         Unapplied kept = PoolFeature.CUTOVER_TRACKING.isIn(poolVersion) ? all : new Unapplied(all.count(), List.of());
         return new RunnerState(sourceId, stream, copy, unverified, gap, verification, kept, LateChanges.NONE)
                 .withoutSums();

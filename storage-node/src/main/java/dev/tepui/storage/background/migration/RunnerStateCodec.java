@@ -12,9 +12,9 @@ import java.util.List;
  *
  * <pre>
  * state         version 01 · source ID? · stream position? · copy? · unverified · gap · verification? ·
- *               unapplied writes varint; version 02 · the same · count varint · their keys …;
+ *               unapplied writes varint; version 02 · the same · count varint · their records …;
  *               version 03 · as 02 · late changes
- * late changes  last arrival varint · read until varint · unapplied varint · count varint · their keys …
+ * late changes  last arrival varint · read until varint · unapplied varint · count varint · their records …
  * copy          export? · segments
  * verification  token? · segments · segment · differences varint; in version 03 also (segment · sums)?
  * segments      count varint · segment …
@@ -24,7 +24,7 @@ import java.util.List;
 final class RunnerStateCodec {
     private static final int VERSION = 1;
     /** From pool version 13. */
-    private static final int WITH_KEYS = 2;
+    private static final int WITH_RECORDS = 2;
     /** From pool version 14. */
     private static final int WITH_SUMS_AND_LATE_CHANGES = 3;
 
@@ -63,7 +63,7 @@ final class RunnerStateCodec {
         if (hasSums || !state.late().equals(LateChanges.NONE)) {
             return WITH_SUMS_AND_LATE_CHANGES;
         }
-        return state.unapplied().keys().isEmpty() ? VERSION : WITH_KEYS;
+        return state.unapplied().records().isEmpty() ? VERSION : WITH_RECORDS;
     }
 
     /** Decodes a position; null is the start. */
@@ -102,8 +102,12 @@ final class RunnerStateCodec {
     }
 
     private static RunnerState.Unapplied unapplied(BinaryReader in, int version) {
+        long count = in.getVarint();
+        List<String> records = version == VERSION ? List.of() : in.getList(BinaryReader::getString);
+        // Up to pool version 15, members stored the items' keys as JSON instead, which must not be shown.
         return new RunnerState.Unapplied(
-                in.getVarint(), version == VERSION ? List.of() : in.getList(BinaryReader::getString));
+                count,
+                records.stream().filter(address -> !address.startsWith("{")).toList());
     }
 
     private static void put(BinaryWriter out, RunnerState.Verification verification, int version) {
@@ -122,7 +126,7 @@ final class RunnerStateCodec {
     private static void put(BinaryWriter out, RunnerState.Unapplied unapplied, int version) {
         out.putVarint(unapplied.count());
         if (version != VERSION) {
-            out.putStrings(unapplied.keys());
+            out.putStrings(unapplied.records());
         }
     }
 

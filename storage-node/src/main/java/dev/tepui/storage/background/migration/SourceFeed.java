@@ -11,8 +11,6 @@ import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationProgress.Problem;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.wire.json.JsonText;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -31,7 +29,7 @@ final class SourceFeed implements AutoCloseable {
     private static final long POSITION_MILLIS = 500;
 
     /** Bounds the log of a source that is still in use. */
-    private static final int LOGGED_KEYS_MAX = 10_000;
+    private static final int LOGGED_RECORDS_MAX = 10_000;
     /** How long writes of reverse replication can still arrive at the source after it has been disabled. */
     private static final long REVERSE_IN_FLIGHT_MILLIS = 5_000;
 
@@ -144,11 +142,12 @@ final class SourceFeed implements AutoCloseable {
     }
 
     private void report(Table table, Found found) {
-        List<String> late = keysToLog(found.late(), recorder.state().late().unapplied());
-        late.forEach(key -> LOG.warn("did not apply a late change of a migration table={} key={}", table.name(), key));
-        List<String> foreign = keysToLog(found.foreign(), recorder.state().unapplied());
-        foreign.forEach(
-                key -> LOG.warn("a table lacks a write to its migration's source table={} key={}", table.name(), key));
+        List<String> late = recordsToLog(found.late(), recorder.state().late().unapplied());
+        late.forEach(address ->
+                LOG.warn("did not apply a late change of a migration table={} record={}", table.name(), address));
+        List<String> foreign = recordsToLog(found.foreign(), recorder.state().unapplied());
+        foreign.forEach(address ->
+                LOG.warn("a table lacks a write to its migration's source table={} record={}", table.name(), address));
         recorder.update(state -> state.withUnapplied(found.foreign().size(), foreign)
                 .withLate(state.late().withUnapplied(found.late().size(), late)));
         if (!found.foreign().isEmpty()) {
@@ -156,11 +155,10 @@ final class SourceFeed implements AutoCloseable {
         }
     }
 
-    private static List<String> keysToLog(List<SourceChange> changes, RunnerState.Unapplied before) {
+    private static List<String> recordsToLog(List<SourceChange> changes, RunnerState.Unapplied before) {
         return changes.stream()
-                .limit(Math.max(0, LOGGED_KEYS_MAX - before.count()))
-                .map(change -> new String(
-                        new JsonText().item(change.key().attributes()).toBytes(), StandardCharsets.UTF_8))
+                .limit(Math.max(0, LOGGED_RECORDS_MAX - before.count()))
+                .map(SourceChange::address)
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.Urls;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,7 +64,7 @@ public record Tenants(SortedMap<String, Tenant> byAccount) {
                 .flatMap(tenant -> destinations.stream()
                         .filter(wanted -> !tenant.destinations().contains(wanted))
                         .findFirst())
-                .map(denied -> "The pool's owner has not allowed the destination " + denied
+                .map(denied -> "The pool's owner has not allowed the destination " + Urls.withoutSecrets(denied)
                         + " for this namespace. Ask the owner to add it to allowedDestinations in spec.sharing")
                 .orElse(null);
     }

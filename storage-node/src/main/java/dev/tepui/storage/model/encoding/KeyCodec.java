@@ -331,7 +331,7 @@ public final class KeyCodec {
         if (type == KeyType.B && value instanceof AttributeValue.B(var bytes)) {
             return bytes.array();
         }
-        throw new IllegalArgumentException("not a key of type " + type + ": " + value);
+        throw new IllegalArgumentException("not a key of type " + type);
     }
 
     private static AttributeValue get(BinaryReader in, KeyType type) {

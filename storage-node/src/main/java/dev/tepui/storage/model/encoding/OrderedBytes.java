@@ -97,7 +97,7 @@ final class OrderedBytes {
         }
         int exponent = Numbers.exponent(number) - Numbers.EXPONENT_MIN;
         if (exponent < 0 || exponent > 255) {
-            throw new IllegalArgumentException("not a DynamoDB number: " + number);
+            throw new IllegalArgumentException("not a DynamoDB number");
         }
         String digits = number.unscaledValue().abs().toString();
         int count = digits.length();

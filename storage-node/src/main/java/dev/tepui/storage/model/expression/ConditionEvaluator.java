@@ -107,7 +107,9 @@ public final class ConditionEvaluator {
             case Operand.Value(String ignored, AttributeValue value) -> value;
             case Operand.Call(Function function, List<Operand> arguments)
             when function == Function.SIZE -> size(value(arguments.get(0)));
-            case Operand other -> throw new IllegalArgumentException("not an operand of a condition: " + other);
+            case Operand other ->
+                throw new IllegalArgumentException(
+                        "not an operand of a condition: " + other.getClass().getSimpleName());
         };
     }
 

@@ -176,7 +176,7 @@ record OperandRules(SemanticErrors problems) {
             case AttributeValue.N(BigDecimal number) -> number.toPlainString();
             case AttributeValue.S(String text) -> text;
             case AttributeValue.B(Bytes bytes) -> Base64.getEncoder().encodeToString(bytes.array());
-            default -> throw new IllegalArgumentException("values of this type are not ordered: " + value);
+            default -> throw new IllegalArgumentException("values of this type are not ordered: " + value.typeName());
         };
         return "AttributeValue: {" + value.typeName() + ":" + content + "}";
     }

@@ -27,7 +27,7 @@ public sealed interface SinkTarget {
 
         @Override
         public String describe() {
-            return url;
+            return Urls.withoutSecrets(url);
         }
     }
 

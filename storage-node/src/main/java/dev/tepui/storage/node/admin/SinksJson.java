@@ -241,7 +241,8 @@ final class SinksJson {
                 return text;
             }
         } catch (URISyntaxException garbage) {
-            throw new IllegalArgumentException(name + ": " + garbage.getMessage(), garbage);
+            // The exception's message quotes the URL.
+            throw new IllegalArgumentException(name + ": " + garbage.getReason() + " at index " + garbage.getIndex());
         }
         throw new IllegalArgumentException(name + " must be an http or https URL with a host, without user name and"
                 + " fragment, of at most " + URL_MAX_LENGTH + " characters");

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
+import dev.tepui.storage.api.http.TestLog;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * A real server with real {@link RequestAuthorizer}, whose caller and roles a test chooses. The table {@code people}
@@ -61,6 +61,7 @@ final class PolicyServer implements AutoCloseable {
     private volatile RequestAuthorizer permissions;
 
     final RecentDenials rejections = new RecentDenials(() -> 1);
+    final TestLog audit = new TestLog();
 
     PolicyServer(AccessSettings.Mode mode) {
         AccessSettings settings = new AccessSettings(mode, List.of(), List.of(), List.of());
@@ -72,7 +73,7 @@ final class PolicyServer implements AutoCloseable {
                 () -> 1);
         server = new TestServer(
                 ApiServerConfig.of("127.0.0.1", 0, 1),
-                new AccessGate(parts, rejections, new AuditLog(NOPLogger.NOP_LOGGER, "us-east-1", () -> 1)));
+                new AccessGate(parts, rejections, new AuditLog(audit, "us-east-1", () -> 1)));
         grantAllRoles(false);
         streamArn = admin("CreateTable", TABLE.formatted("people"))
                 .getJsonObject("TableDescription")

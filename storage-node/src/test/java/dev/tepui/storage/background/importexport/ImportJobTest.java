@@ -130,7 +130,7 @@ class ImportJobTest {
         assertThat(job.status()).isEqualTo(Job.Status.FAILED);
         assertThat(job.failure().code()).isEqualTo("ItemValidationError");
         assertThat(job.failure().message())
-                .contains("The first error is in people.csv: ")
+                .contains("The first error is in people.csv at item index 1: ")
                 .endsWith("Missing the key id in the item");
         assertThat(job.counts()).isEqualTo(new Job.Counts(3, 2, 26, 1));
         Table table = opened();
@@ -145,6 +145,22 @@ class ImportJobTest {
                         + "\"importArn\":\"arn:aws:dynamodb:us-east-1:000000000000:table/people/import/" + ID + "\","
                         + "\"errorMessages\":[\"One or more parameter values were invalid: "
                         + "Missing the key id in the item\"]}\n");
+    }
+
+    @Test
+    void shouldQuoteAnInvalidValueOnlyInTheReport() {
+        bucket().put("people", "{\"Item\":{\"id\":{\"N\":\"ada@example.com\"}}}".getBytes(StandardCharsets.UTF_8));
+
+        Job job = run("\"S3KeyPrefix\":\"people\"", "DYNAMODB_JSON");
+
+        assertThat(job.failure().message())
+                .endsWith("The first error is in people at item index 0.")
+                .doesNotContain("ada@");
+        StringBuilder report = new StringBuilder();
+        bucket().list(
+                        "tepui-import-errors/",
+                        entry -> report.append(text(entry.name())).length() > 0);
+        assertThat(report).contains("ada@example.com");
     }
 
     @Test

@@ -23,7 +23,7 @@ class ClientWritesTest {
     }
 
     private static SourceChange deletion(int id, boolean isMarked) {
-        return new SourceChange(TestItems.key(id), null, NOW_SECONDS * 1_000, isMarked);
+        return new SourceChange(TestItems.key(id), null, NOW_SECONDS * 1_000, isMarked, "1");
     }
 
     private static Item expiringAt(int id, long second) {
@@ -33,9 +33,10 @@ class ClientWritesTest {
 
     @Test
     void shouldJudgeADeletionByThePreviousChangeOfItsItem() throws InterruptedException {
-        SourceChange insert = new SourceChange(TestItems.key(1), TestItems.item(1, "new"), NOW_SECONDS * 1_000, false);
+        SourceChange insert =
+                new SourceChange(TestItems.key(1), TestItems.item(1, "new"), NOW_SECONDS * 1_000, false, "1");
         SourceChange shorten =
-                new SourceChange(TestItems.key(2), expiringAt(2, NOW_SECONDS - 9), NOW_SECONDS * 1_000, false);
+                new SourceChange(TestItems.key(2), expiringAt(2, NOW_SECONDS - 9), NOW_SECONDS * 1_000, false, "1");
         SourceChange expired = deletionOf(expiringAt(2, NOW_SECONDS + 60));
 
         assertThat(new ClientWrites(target, TestItems.KEYS, "expires")
@@ -49,7 +50,7 @@ class ClientWritesTest {
         SourceChange live = deletionOf(expiringAt(2, NOW_SECONDS + 60));
         SourceChange permanent = deletionOf(TestItems.item(3, "no expiry"));
         SourceChange absent = deletion(4, false);
-        SourceChange put = new SourceChange(TestItems.key(5), expiringAt(5, 1), NOW_SECONDS * 1_000, false);
+        SourceChange put = new SourceChange(TestItems.key(5), expiringAt(5, 1), NOW_SECONDS * 1_000, false, "1");
         List<SourceChange> changes = List.of(expired, put, live, deletion(6, true), absent, permanent);
 
         assertThat(new ClientWrites(target, TestItems.KEYS, "expires").among(changes))

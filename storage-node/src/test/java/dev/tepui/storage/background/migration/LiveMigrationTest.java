@@ -251,7 +251,9 @@ class LiveMigrationTest {
 
         JsonObject status = awaitProblem("locks", "SourceWrittenAfterCutover");
         assertThat(status.getJsonObject("problem").getString("message"))
-                .contains("writes found: 1)", "{\"id\":{\"S\":\"item0\"}}");
+                .contains("writes found: 1)")
+                .containsPattern("include shardId-[\\w-]+/[0-9]+\\. ")
+                .doesNotContain("item0");
         assertThat(status.getLong("reverseLagSeconds")).isNotNull();
     }
 

@@ -30,13 +30,20 @@ class RunnerStateCodecTest {
     }
 
     @Test
-    void shouldStoreTheKeysOfUnappliedWritesInVersion2() {
+    void shouldStoreTheRecordsOfUnappliedWritesInVersion2() {
         RunnerState state = RunnerState.START.withUnapplied(3, List.of("a", "b", "a"));
 
         Bytes stored = RunnerStateCodec.encode(state);
 
         assertThat(HexFormat.of().formatHex(stored.array())).isEqualTo("02000000010000030201610162");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
+    }
+
+    @Test
+    void shouldDropTheItemKeysThatEarlierReleasesStored() {
+        Bytes stored = RunnerStateCodec.encode(RunnerState.START.withUnapplied(2, List.of("{\"id\":{\"S\":\"a\"}}")));
+
+        assertThat(RunnerStateCodec.decode(stored)).isEqualTo(RunnerState.START.withUnapplied(2, List.of()));
     }
 
     private static RunnerState withSums(KeySums sums) {

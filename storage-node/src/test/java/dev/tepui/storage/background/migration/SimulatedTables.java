@@ -83,7 +83,7 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
             int id = random.nextInt(HOT_ITEMS);
             Item item = random.nextInt(3) == 0 ? null : TestItems.item(id, "hot" + random.nextInt(2));
             source.compute(id, (same, old) -> item);
-            unapplied.add(new SourceChange(TestItems.key(id), item, clock.get(), false));
+            unapplied.add(new SourceChange(TestItems.key(id), item, clock.get(), false, "1"));
         }
     }
 

@@ -9,13 +9,15 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogLayoutTest {
     private static String line(String format, String template, Object... arguments) {
         LoggerContext context = new LoggerContext();
         LogLayout layout = new LogLayout();
         layout.setContext(context);
-        layout.setPattern("%level %msg");
+        layout.setPattern("%level %msg%rEx{1}");
         layout.setFormat(format);
         layout.start();
         return layout.doLayout(new LoggingEvent("", context.getLogger("a.B"), Level.WARN, template, null, arguments));
@@ -62,5 +64,31 @@ class LogLayoutTest {
     void shouldWriteTextUnlessJsonIsSelected() {
         assertThat(line("text", "started member={}", "a-0")).isEqualTo("WARN started member=a-0");
         assertThat(line("xml", "started member={}", "a-0")).isEqualTo("WARN started member=a-0");
+    }
+
+    @Test
+    void shouldLetNoMessageBeginALineOfText() {
+        Exception failure = new IOException("a\nforged", new IOException("b\nforged"));
+        failure.addSuppressed(new IOException("c\rforged"));
+
+        String text = line("text", "failed reason={}", "d\nforged \u001b[2J", failure);
+
+        assertThat(text.lines()).noneMatch(line -> line.startsWith("forged"));
+        assertThat(text).contains("reason=d\\u000aforged \\u001b[2J", "IOException: b\\u000aforged", "\tat ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "json"})
+    void shouldKeepOnlyTheOriginOfUrls(String format) {
+        String line = line(
+                format,
+                "cannot post url={} reason={}",
+                "https://user:secret@hooks.example:8443/secret?key=secret",
+                "no response from (http://[::1]:80?secret). Check it",
+                new IOException("POST HTTP://hooks.example/secret failed"));
+
+        assertThat(line)
+                .contains("url=https://hooks.example:8443 ", "(http://[::1]:80).", "HTTP://hooks.example failed")
+                .doesNotContain("secret");
     }
 }

@@ -50,7 +50,7 @@ public final class SimulatedSource implements SourceTable {
     /** Deletes an item as the source's time to live does. */
     public void expire(String key) {
         items.remove(key);
-        changes.add(new SourceChange(keyItem(key), null, loop.main().epochMillis(), true));
+        changes.add(new SourceChange(keyItem(key), null, loop.main().epochMillis(), true, "shard/" + changes.size()));
     }
 
     /** Hides all further records, so that the stream seems to be at its tip. */
@@ -76,7 +76,8 @@ public final class SimulatedSource implements SourceTable {
 
     private void change(String key, Item itemOrNull) {
         items.compute(key, (same, before) -> itemOrNull);
-        changes.add(new SourceChange(keyItem(key), itemOrNull, loop.main().epochMillis(), false));
+        changes.add(new SourceChange(
+                keyItem(key), itemOrNull, loop.main().epochMillis(), false, "shard/" + changes.size()));
     }
 
     private static Item keyItem(String key) {

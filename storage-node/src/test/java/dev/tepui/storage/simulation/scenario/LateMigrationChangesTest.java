@@ -46,7 +46,9 @@ class LateMigrationChangesTest {
             world.await("the late changes", () -> region.items().containsKey("kept"));
             world.loop().pause(2_000);
             assertThat(region.items()).containsOnlyKeys("kept");
-            assertThat(status().path("problem").toString()).contains("SourceWrittenAfterCutover", "found: 1)", "kept");
+            assertThat(status().path("problem").toString())
+                    .contains("SourceWrittenAfterCutover", "found: 1)", "include shard/")
+                    .doesNotContain("kept");
         });
     }
 

@@ -77,7 +77,8 @@ record SdkStreamApi(SourceConnection connection, LongSupplier clockMillis) imple
                     isDeletion
                             && record.userIdentity() != null
                             && "dynamodb.amazonaws.com"
-                                    .equals(record.userIdentity().principalId())));
+                                    .equals(record.userIdentity().principalId()),
+                    data.sequenceNumber()));
             sequence = data.sequenceNumber();
             bytes += Objects.requireNonNullElse(data.sizeBytes(), 0L);
         }

@@ -146,7 +146,7 @@ final class ShardCursor {
             }
             if (!origin.isCopied(latest)) {
                 boolean isOld = !isLive && latest + RECORD_TIME_PRECISION_MILLIS <= origin.sinceMillis();
-                changes.add(isOld ? change.precedingCopy() : change);
+                changes.add(change.deliveredFrom(shard.id(), isOld));
             }
         }
         shard = shard.readTo(page.lastSequence(), latest);

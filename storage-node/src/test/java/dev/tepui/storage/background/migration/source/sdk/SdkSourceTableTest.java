@@ -197,7 +197,7 @@ class SdkSourceTableTest {
                  {'Keys':{'n':{'N':'1'}},'SequenceNumber':'7','ApproximateCreationDateTime':2}}]}""");
         try (SourceConnection connection = new SourceConnection(settings, secrets::get)) {
             assertThat(new SdkStreamApi(connection, () -> 1).records("i", 1).changes())
-                    .containsExactly(new SourceChange(key(1), null, 2_000, true));
+                    .containsExactly(new SourceChange(key(1), null, 2_000, true, "7"));
         }
     }
 

@@ -194,7 +194,8 @@ final class SimulatedStream implements StreamApi {
 
     private SourceChange change(Write write) {
         Item image = write.version() == 0 ? null : item(write.version());
-        return new SourceChange(item(write.key()), image, write.atMillis() / 1000 * 1000, expires && image == null);
+        return new SourceChange(
+                item(write.key()), image, write.atMillis() / 1000 * 1000, expires && image == null, "1");
     }
 
     private static Item item(long number) {
