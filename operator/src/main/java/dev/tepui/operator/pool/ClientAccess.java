@@ -66,7 +66,8 @@ public final class ClientAccess {
                 .map(secret -> AccessSecret.fileIn(secret).authentication());
         Optional<String> authentication = AuthenticationMode.toRecord(pool, given, defaultAuthentication);
         authentication
-                .filter(value -> PoolApplier.tryPatchSpec(pool, JsonNodeFactory.instance.objectNode().put("authentication", value), context.getClient()))
+                .filter(value -> PoolApplier.tryPatchSpec(
+                        pool, JsonNodeFactory.instance.objectNode().put("authentication", value), context.getClient()))
                 .map(value -> context.getClient().resource(pool).get())
                 .filter(written -> written.getSpec().getAuthentication() == null)
                 .ifPresent(written -> {
