@@ -12,7 +12,8 @@ public final class Shell {
     public static String command(String start, String... arguments) {
         StringBuilder command = new StringBuilder(start);
         for (String argument : arguments) {
-            command.append(' ').append(PLAIN.matcher(argument).matches() ? argument : quote(argument));
+            String text = String.valueOf(argument);
+            command.append(' ').append(PLAIN.matcher(text).matches() ? text : quote(text));
         }
         return command.toString();
     }
