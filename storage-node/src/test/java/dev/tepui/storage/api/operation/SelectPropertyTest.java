@@ -93,9 +93,11 @@ class SelectPropertyTest {
         boolean mayOverlap = hasSharedKeys(condition, ofIndex ? "p" : "r");
         String sortKey = ofIndex ? "p" : "r";
         PartiQlRendering rendering = new PartiQlRendering();
+        String where = rendering.of(condition);
+        boolean namesPartitionOnce = where.indexOf("\"h\"") == where.lastIndexOf("\"h\"");
         String statement = "SELECT \\\"id\\\" FROM \\\"orders\\\"" + (ofIndex ? ".\\\"by-p\\\"" : "") + " WHERE "
-                + rendering.of(condition).replace("\"", "\\\"")
-                + (ordered ? " ORDER BY " + sortKey + " " + order : "");
+                + where.replace("\"", "\\\"")
+                + (ordered ? " ORDER BY " + (namesPartitionOnce ? "" : "h, ") + sortKey + " " + order : "");
 
         List<Integer> found = select(server, statement);
         if (found == null) {
