@@ -61,6 +61,8 @@ class AccessProcessTest {
 
     @Test
     void shouldPreserveExistingClientKeys() throws Exception {
+        // Without its Secret, a pool whose members report that they are open would stay open.
+        operator.pool().reportProtection();
         operator.requests().reject("PATCH", SECRETS + "default-access", "exceeded quota");
         api.apply(POOL, MANIFEST);
         operator.awaitReason(POOL, "Stalled", "ObjectRefused");
