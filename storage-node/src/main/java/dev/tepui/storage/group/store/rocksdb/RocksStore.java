@@ -31,10 +31,8 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.Holder;
 import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
@@ -77,7 +75,7 @@ public final class RocksStore implements Store {
     private final FileExports exports;
     private final FileImports imports;
     private final WriteOptions unlogged;
-    private final ReadOptions memoryReads;
+    private final MemoryReader memory;
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
     private final CompactRangeOptions reclaimingCompaction;
@@ -95,7 +93,6 @@ public final class RocksStore implements Store {
         this.values = values;
         this.cache = RocksTuning.cache(limits, handles);
         this.unlogged = handles.own(new WriteOptions()).setDisableWAL(true);
-        this.memoryReads = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
         this.flushOptions =
                 handles.own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
         // A compaction can be canceled only if the flag was set before it began.
@@ -108,6 +105,7 @@ public final class RocksStore implements Store {
         boolean isDamaged =
                 isLenient || StoreIntegrity.damagedFiles(reports).findAny().isPresent();
         this.database = openDatabase(limits, isDamaged);
+        this.memory = new MemoryReader(database, handles.own(new ReadOptions()));
         this.properties = new RocksProperties(database, families, cache, gate);
         this.integrity = new StoreIntegrity(database, families, directory, gate, reports);
         this.source = new RocksView.Source(database, families, values, integrity);
@@ -203,12 +201,6 @@ public final class RocksStore implements Store {
         return now.scan(family, from, to, ascending);
     }
 
-    /**
-     * {@inheritDoc}
-     *
-     * <p>Uses {@code keyMayExist} instead of a cache-only get. The latter reports a miss with an exception, which costs
-     * more than the disk read that it avoids.
-     */
     @Override
     public byte[] getFromMemory(Family family, byte[] key) {
         return StatisticsCache.covers(family, key) ? statistics.get(key, () -> probe(family, key)) : probe(family, key);
@@ -217,13 +209,8 @@ public final class RocksStore implements Store {
     private byte[] probe(Family family, byte[] key) {
         gate.enter();
         try {
-            Holder<byte[]> value = new Holder<>();
-            if (!database.keyMayExist(families.get(family), memoryReads, key, value)) {
-                return null;
-            }
-            byte[] found = value.getValue();
-            // If an index partition is not in the block cache, RocksDB reports that it found an empty value.
-            return found == null || found.length == 0 ? NOT_IN_MEMORY : source.open(family, key, found);
+            byte[] found = memory.read(families.get(family), key);
+            return found == null || found == NOT_IN_MEMORY ? found : source.open(family, key, found);
         } finally {
             gate.leave();
         }

@@ -89,6 +89,19 @@ class RocksStoreTest {
     }
 
     @Test
+    void shouldReadKeysAndValuesOfAnySizeFromMemory() {
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
+            for (int size : new int[] {1, 4_095, 4_096, 4_097, 10, 500_000, 8_193, 2}) {
+                String key = "k".repeat(Math.min(size, 5_000)) + size;
+                String value = "v".repeat(size - 1) + "!";
+                put(store, Family.ITEMS, key, value);
+
+                assertThat(store.getFromMemory(Family.ITEMS, bytes(key))).isEqualTo(bytes(value));
+            }
+        }
+    }
+
+    @Test
     void shouldKeepALoadedValueInMemory() {
         try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
             put(store, Family.ITEMS, "a", "1");
