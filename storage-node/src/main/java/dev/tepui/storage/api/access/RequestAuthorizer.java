@@ -116,10 +116,13 @@ public final class RequestAuthorizer implements Authorization {
                                 call, entry.name(), BulkOperationScope.narrow(wanted, call, newer), newer));
             }
             Catalogue catalogue = known.get();
-            // A table that was just created may have a policy.
-            return wanted.stream().allMatch(demand -> demand.table() == null || catalogue.get(demand.table()) != null)
-                    ? authorizeRequest(call, entry.name(), wanted, catalogue)
-                    : latest.get().thenCompose(newer -> authorizeRequest(call, entry.name(), wanted, newer));
+            for (RequiredPermission demand : wanted) {
+                if (demand.table() != null && catalogue.get(demand.table()) == null) {
+                    // A table that was just created may have a policy.
+                    return latest.get().thenCompose(newer -> authorizeRequest(call, entry.name(), wanted, newer));
+                }
+            }
+            return authorizeRequest(call, entry.name(), wanted, catalogue);
         } catch (RuntimeException rejected) {
             return CompletableFuture.failedFuture(rejected);
         }

@@ -7,11 +7,18 @@ import java.util.zip.CRC32C;
 
 /** Hashes and checksums that every JVM supports. */
 public final class Digests {
+    /** Only ever cloned, which is several times cheaper than looking up the algorithm. */
+    private static final MessageDigest SHA_256 = digest("SHA-256");
+
     private Digests() {}
 
     /** Returns a new SHA-256 digest. */
     public static MessageDigest sha256() {
-        return digest("SHA-256");
+        try {
+            return (MessageDigest) SHA_256.clone();
+        } catch (CloneNotSupportedException impossible) {
+            throw new IllegalStateException("cannot clone the JVM's SHA-256", impossible);
+        }
     }
 
     /** Returns the SHA-256 hash of a text in UTF-8, followed by further bytes. */
