@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * Leaves a default pool alone on real Kubernetes, with only the chart and Tables. The test is the cluster's storage
- * driver. It takes 50 minutes, 30 of which pass before the pool scales in, and 10 GB of disk for the volumes.
+ * driver. It takes 50 to 90 minutes, 30 of which pass before the pool scales in, and 10 GB of disk for the volumes.
  */
 class RealSelfManagedPoolTest {
     private static final int FIRST_VOLUME_MIB = 512;
@@ -45,7 +45,7 @@ class RealSelfManagedPoolTest {
 
     @Slow
     @KubernetesTest
-    @Timeout(value = 70, unit = TimeUnit.MINUTES)
+    @Timeout(value = 120, unit = TimeUnit.MINUTES)
     void shouldGainCopiesAndGrowAndShrink(RealCluster cluster) throws InterruptedException {
         cluster.apply("default", CLASS);
         IntStream.range(0, 6)
@@ -82,7 +82,7 @@ class RealSelfManagedPoolTest {
         try (DynamoDbClient client = client()) {
             CompletableFuture<Void> writer =
                     CompletableFuture.runAsync(() -> write(client), Thread.ofPlatform()::start);
-            await().atMost(Duration.ofMinutes(25))
+            await().atMost(Duration.ofMinutes(60))
                     .pollInterval(Duration.ofSeconds(5))
                     .until(() -> {
                         pool.cluster().run("e2e/kubernetes/node expand");

@@ -150,6 +150,7 @@ class UpgradeTest {
     /** A killed member leaves a padded Raft log and entries to replay, and a stopped one leaves new table files. */
     @Slow
     @Test
+    @Timeout(900)
     void shouldRollEachMemberBackWhileAnotherKeepsThePreviousVersion() throws Exception {
         AtomicReference<ProjectFiles> found = new AtomicReference<>();
         Prerequisites.orSkip(() -> found.set(ReleasedBinary.of(PREVIOUS_VERSION)));
