@@ -127,7 +127,8 @@ class RealSelfManagedPoolTest {
         } finally {
             pool.cluster().boot("a");
         }
-        // The pool shrinks although it keeps the table.
+        // A kept table would keep its cell.
+        pool.kubectl("annotate table.tepui.dev/documents tepui.dev/deletion-policy=delete");
         pool.kubectl("delete table.tepui.dev/documents");
         await().atMost(Duration.ofMinutes(40))
                 .pollInterval(Duration.ofSeconds(20))

@@ -41,14 +41,24 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
 
     /** Its data, relative to the size at which its volume or its memory needs another cell. */
     double dataShare() {
-        PoolStorageGrowth growth = storage().growth();
-        int percent = growth == null
-                ? CELL_AT_PERCENT
-                : Math.min(CELL_AT_PERCENT_MAX, growth.atUsedPercent() + CELL_AFTER_PERCENT);
         NodeStatus.IndexMemory indexes = member.indexMemory();
         return Math.max(
-                volumeShare() * 100 / percent,
+                volumeShare() * 100 / cellAtPercent(),
                 indexes == null ? 0 : (double) indexes.bytes() / indexes.capacityBytes());
+    }
+
+    /** The share of its volume at which it needs another cell. */
+    int cellAtPercent() {
+        PoolStorageGrowth growth = storage().growth();
+        return growth == null
+                ? CELL_AT_PERCENT
+                : Math.min(CELL_AT_PERCENT_MAX, growth.atUsedPercent() + CELL_AFTER_PERCENT);
+    }
+
+    /** The share of its disk that kept tables use. */
+    double keptShare() {
+        NodeStatus.Disk disk = member.disk();
+        return disk == null ? 0 : (double) disk.keptBytes() / Math.max(1, disk.totalBytes());
     }
 
     private double volumeShare() {

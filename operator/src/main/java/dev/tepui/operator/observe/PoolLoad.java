@@ -40,10 +40,30 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
      *     report them
      * @param disks the volume utilization in the fullest zone; null for a self-managed pool
      * @param data the {@linkplain MemberRoom#dataShare data} of a self-managed pool in its fullest zone; otherwise null
+     * @param kept what kept tables would add to {@code disks} or {@code data}
      * @param refusals whether a member has rejected requests because of overload
      */
     public record Shares(
-            double processors, Double units, Double provisioned, Double disks, Double data, boolean refusals) {}
+            double processors,
+            Double units,
+            Double provisioned,
+            Double disks,
+            Double data,
+            double kept,
+            boolean refusals) {
+        private Shares withKeptTables() {
+            return new Shares(processors, units, provisioned, plusKept(disks), plusKept(data), 0, refusals);
+        }
+
+        private Double plusKept(Double shareOrNull) {
+            return shareOrNull == null ? null : shareOrNull + kept;
+        }
+    }
+
+    /** This sample as if kept tables were ordinary data. */
+    public PoolLoad withKeptTables() {
+        return new PoolLoad(at, cells, moving, shares == null ? null : shares.withKeptTables());
+    }
 
     /** Takes a sample from the members' responses. A self-managed pool omits new members, which may never start. */
     public static PoolLoad of(ObservedPool observed, Instant now) {
@@ -95,7 +115,13 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
                 isSelfManaged
                         ? inTheBusiestZone(members, member -> new MemberRoom(observed, member).dataShare(), member -> 1)
                         : null,
+                inTheBusiestZone(
+                        members, member -> keptShare(new MemberRoom(observed, member), isSelfManaged), member -> 1),
                 loads.stream().anyMatch(load -> load.refused() > 0));
+    }
+
+    private static double keptShare(MemberRoom room, boolean isSelfManaged) {
+        return isSelfManaged ? room.keptShare() * 100 / room.cellAtPercent() : room.keptShare();
     }
 
     /**

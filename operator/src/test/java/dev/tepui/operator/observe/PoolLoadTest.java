@@ -98,13 +98,21 @@ class PoolLoadTest {
         assertThat(selfManaged(0, 1, 500, 50, 8).data()).as("filled by itself").isGreaterThan(1);
     }
 
+    @Test
+    void shouldMeasureKeptTablesSeparately() {
+        reports("a", "", LOAD_OF_A + ",'disk':{'totalBytes':100,'freeBytes':30,'keptBytes':45}");
+
+        assertThat(load().shares().disks()).isCloseTo(0.25, within(0.001));
+        assertThat(load().withKeptTables().shares().disks()).isCloseTo(0.7, within(0.001));
+    }
+
     /** The second member has no capacity estimate yet, so the first member's is used. */
     @Test
     void shouldTakeTheBusiestZoneAndAddUpUnits() {
         reports("a", "", LOAD_OF_A);
         reports("b", "", LOAD_OF_B);
 
-        PoolLoad.Shares shares = new PoolLoad.Shares(0.75, 400 / 2000.0 + 20 / 200.0, 0.5 + 0.25, 0.5, null, true);
+        PoolLoad.Shares shares = new PoolLoad.Shares(0.75, 400 / 2000.0 + 20 / 200.0, 0.5 + 0.25, 0.5, null, 0, true);
         assertThat(load()).isEqualTo(new PoolLoad(Instant.EPOCH, 1, false, shares));
     }
 

@@ -28,7 +28,7 @@ class AutoscalingStatusOfTest {
 
     private void runFor(int minutes, DoubleSupplier cpu) {
         for (int i = 0; i < 2 * minutes; i++) {
-            poll(new Shares(cpu.getAsDouble(), null, 0.0, 0.1, null, false));
+            poll(new Shares(cpu.getAsDouble(), null, 0.0, 0.1, null, 0, false));
         }
     }
 
@@ -76,7 +76,7 @@ class AutoscalingStatusOfTest {
         assertThat(signal("Throttling").throttled()).isFalse();
 
         for (int i = 0; i < 3; i++) {
-            poll(new Shares(0.4, null, 0.0, 0.1, null, true));
+            poll(new Shares(0.4, null, 0.0, 0.1, null, 0, true));
         }
         assertThat(signal("Throttling").throttled()).isTrue();
         assertThat(signal("Throttling").scaleOutTime()).isEqualTo("2026-11-23T00:03:00Z");

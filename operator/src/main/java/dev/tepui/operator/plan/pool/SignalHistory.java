@@ -30,13 +30,16 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
     /**
      * The start of the scale-in timer; empty if it is not running. It starts with a sample below the threshold. A later
      * sample stops it if the average is no longer below the threshold, or if a smaller pool would exceed its scale-out
-     * threshold. The members' own periodic work, such as a flush, would otherwise keep a cell for ever.
+     * threshold. The members' own periodic work, such as a flush, would otherwise keep a cell for ever. Kept tables
+     * count, because a smaller pool would evict them.
      */
     public Optional<Instant> belowSince() {
         int cells = loads.getLast().cells();
         double low = signal.scaleInThreshold(cells);
         double tolerated = signal.scaleOutThreshold() * (cells - 1) / cells;
-        return timerStart(value -> value < low, value -> value <= tolerated);
+        return new SignalHistory(
+                        signal, loads.stream().map(PoolLoad::withKeptTables).toList())
+                .timerStart(value -> value < low, value -> value <= tolerated);
     }
 
     /** A timer runs while the samples are beyond a threshold, or are tolerated and their average is beyond it. */
@@ -89,7 +92,7 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
 
     /** Whether the scale-in timer has expired. A high latest sample may be the beginning of a rise. */
     boolean isScaleInDue() {
-        PoolLoad latest = loads.getLast();
+        PoolLoad latest = loads.getLast().withKeptTables();
         return valueIn(latest) < signal.scaleInThreshold(latest.cells())
                 && belowSince()
                         .filter(since -> hasLasted(since, LoadSignal.SCALE_IN_AFTER))

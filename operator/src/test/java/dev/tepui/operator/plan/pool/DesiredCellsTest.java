@@ -29,6 +29,7 @@ class DesiredCellsTest {
     private int cells = 2;
     private double provisioned;
     private double disks;
+    private double kept;
     private boolean rejects;
     private boolean silent;
     private Duration overloaded = Duration.ZERO;
@@ -44,7 +45,8 @@ class DesiredCellsTest {
 
     private void poll(double busy) {
         overloaded = busy > 1 ? overloaded.plus(PERIOD) : overloaded;
-        Shares shares = silent ? null : new Shares(busy, busy, provisioned / cells, disks / cells, null, rejects);
+        Shares shares =
+                silent ? null : new Shares(busy, busy, provisioned / cells, disks / cells, null, kept / cells, rejects);
         loads.add(new PoolLoad(now, cells, now.isBefore(movingUntil), shares));
         loads.removeIf(load -> load.at().isBefore(now.minus(KEPT)));
         Optional<DesiredCells> wanted = DesiredCells.of(List.copyOf(loads), bounds, false, Integer.MAX_VALUE);
@@ -115,6 +117,17 @@ class DesiredCellsTest {
 
         runFor(10, minute -> 0.1);
         assertThat(numbers()).containsExactly(3, 2);
+    }
+
+    @Test
+    void shouldNeitherAddNorRemoveACellForKeptTables() {
+        kept = 1.8;
+        runFor(120, minute -> 0.1);
+        assertThat(changes).isEmpty();
+
+        kept = 0.5;
+        runFor(31, minute -> 0.1);
+        assertThat(numbers()).as("they fit into one cell").containsExactly(1);
     }
 
     @Test
