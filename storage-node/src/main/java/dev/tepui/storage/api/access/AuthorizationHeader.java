@@ -2,13 +2,20 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.model.identity.Principal;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * The parsed, unverified Authorization header of a signed request. A parameter that is missing or empty is null.
+ * The parsed, unverified Authorization header of a signed request.
  *
  * @param algorithm the header's first token
+ * @param parameters the parameters by name
  */
-record AuthorizationHeader(String algorithm, String credential, String signedHeaders, String signature) {
+record AuthorizationHeader(String algorithm, Map<String, String> parameters) {
+    static final String CREDENTIAL = "Credential";
+    static final String SIGNED_HEADERS = "SignedHeaders";
+    static final String SIGNATURE = "Signature";
+
     private static final int KEY_ID_MAX_CHARACTERS = 128;
 
     /** Null if the header is missing or uses another scheme. */
@@ -18,38 +25,26 @@ record AuthorizationHeader(String algorithm, String credential, String signedHea
             return null;
         }
         int space = text.indexOf(' ');
-        return space < 0
-                ? new AuthorizationHeader(text, null, null, null)
-                : new AuthorizationHeader(
-                        text.substring(0, space),
-                        parameter(text, space, "Credential"),
-                        parameter(text, space, "SignedHeaders"),
-                        parameter(text, space, "Signature"));
-    }
-
-    /** The value of the first parameter with this name in the comma-separated list that starts at {@code from}. */
-    private static String parameter(String text, int from, String name) {
-        for (int begin = from, end; begin < text.length(); begin = end + 1) {
+        Map<String, String> parameters = HashMap.newHashMap(3);
+        int begin = space < 0 ? text.length() : space;
+        while (begin < text.length()) {
             int comma = text.indexOf(',', begin);
-            end = comma < 0 ? text.length() : comma;
-            int start = skipSpaces(text, begin);
-            if (text.startsWith(name, start)) {
-                int equals = skipSpaces(text, start + name.length());
-                if (text.startsWith("=", equals)) {
-                    String value = text.substring(equals + 1, end).trim();
-                    return value.isEmpty() ? null : value;
-                }
+            int end = comma < 0 ? text.length() : comma;
+            int equals = text.indexOf('=', begin);
+            if (equals > begin && equals < end) {
+                parameters.putIfAbsent(
+                        text.substring(begin, equals).trim(),
+                        text.substring(equals + 1, end).trim());
             }
+            begin = end + 1;
         }
-        return null;
+        return new AuthorizationHeader(space < 0 ? text : text.substring(0, space), parameters);
     }
 
-    private static int skipSpaces(String text, int from) {
-        int at = from;
-        while (at < text.length() && text.charAt(at) <= ' ') {
-            at++;
-        }
-        return at;
+    /** A parameter's value; null if it is missing. */
+    String get(String name) {
+        String value = parameters.get(name);
+        return value == null || value.isEmpty() ? null : value;
     }
 
     /** The access key ID that a request specifies; null if it is missing or malformed. */
@@ -61,7 +56,7 @@ record AuthorizationHeader(String algorithm, String credential, String signedHea
     /** The region for which a request claims to be signed; null if it is missing. */
     static String region(RequestHead head) {
         AuthorizationHeader header = of(head);
-        String credential = header == null ? null : header.credential;
+        String credential = header == null ? null : header.get(CREDENTIAL);
         String[] parts = credential == null ? new String[0] : credential.split("/");
         return parts.length > 2 ? parts[2] : null;
     }
@@ -73,6 +68,7 @@ record AuthorizationHeader(String algorithm, String credential, String signedHea
     }
 
     private String accessKeyId() {
+        String credential = get(CREDENTIAL);
         int end = credential == null ? -1 : credential.indexOf('/');
         boolean isId = end > 0
                 && end <= KEY_ID_MAX_CHARACTERS

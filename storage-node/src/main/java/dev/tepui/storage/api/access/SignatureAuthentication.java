@@ -71,22 +71,28 @@ public final class SignatureAuthentication implements Authentication {
             throw incomplete("Unsupported AWS 'algorithm': '" + header.algorithm() + "' (only " + Signatures.ALGORITHM
                     + " for now). ");
         }
-        String credential = header.credential();
+        String credential = header.get(AuthorizationHeader.CREDENTIAL);
         Signed signed = new Signed(signedHeaders, time, CredentialScope.check(credential, time, service));
         String id = credential.substring(0, credential.indexOf('/'));
         Identity identity = identity(id, head.header(SECURITY_TOKEN));
         checkDeclaredHash(declaredHash(head));
         return received -> {
-            check(head, signed, header.signature(), identity, received);
+            check(head, signed, header.get(AuthorizationHeader.SIGNATURE), identity, received);
             return identity.principal();
         };
     }
 
     /** A duplicate header is ambiguous, and could be used to bypass the check. */
     private static void checkNoDuplicateHeaders(RequestHead head) {
-        for (String name : head.repeatedNames()) {
+        List<String> names = head.names();
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
             if (isDecisive(name)) {
-                throw invalid("The header '" + name + "' must not appear more than once.");
+                for (int j = 0; j < i; j++) {
+                    if (names.get(j).equalsIgnoreCase(name)) {
+                        throw invalid("The header '" + name + "' must not appear more than once.");
+                    }
+                }
             }
         }
     }
@@ -115,23 +121,21 @@ public final class SignatureAuthentication implements Authentication {
 
     /** Checks that all required parameters are present, and returns the signing time. */
     private static String time(RequestHead head, AuthorizationHeader header) {
-        String amazonDate = head.header("x-amz-date");
-        String time = amazonDate == null ? head.header("date") : amazonDate;
-        String missing = required("Credential", header.credential())
-                + required("Signature", header.signature())
-                + required("SignedHeaders", header.signedHeaders())
-                + (time == null
-                        ? "Authorization header requires existence of either a 'X-Amz-Date' or a 'Date' header. "
-                        : "");
+        StringBuilder missing = new StringBuilder();
+        for (String name : List.of(
+                AuthorizationHeader.CREDENTIAL, AuthorizationHeader.SIGNATURE, AuthorizationHeader.SIGNED_HEADERS)) {
+            if (header.get(name) == null) {
+                missing.append("Authorization header requires '").append(name).append("' parameter. ");
+            }
+        }
+        String time = head.header("x-amz-date") == null ? head.header("date") : head.header("x-amz-date");
+        if (time == null) {
+            missing.append("Authorization header requires existence of either a 'X-Amz-Date' or a 'Date' header. ");
+        }
         if (!missing.isEmpty()) {
             throw incomplete(missing + "Authorization=" + head.header("authorization"));
         }
         return time;
-    }
-
-    /** The complaint about a missing parameter; empty if it is present. */
-    private static String required(String name, String value) {
-        return value == null ? "Authorization header requires '" + name + "' parameter. " : "";
     }
 
     /**
@@ -139,8 +143,9 @@ public final class SignatureAuthentication implements Authentication {
      * replayed as another operation.
      */
     private static List<String> signedHeaders(RequestHead head, AuthorizationHeader header) {
-        List<String> names =
-                List.of(header.signedHeaders().toLowerCase(Locale.ROOT).split(";"));
+        List<String> names = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS)
+                .toLowerCase(Locale.ROOT)
+                .split(";"));
         if (!names.contains("host")) {
             throw invalid("'Host' must be a 'SignedHeader' in the AWS Authorization.");
         }

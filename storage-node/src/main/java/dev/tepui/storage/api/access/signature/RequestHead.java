@@ -1,20 +1,20 @@
 package dev.tepui.storage.api.access.signature;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 
-/** The request line and headers of an HTTP request. Each character represents one received byte. Not thread-safe. */
+/**
+ * The request line and headers of an HTTP request. Each character represents one received byte. One is created per
+ * request, so headers are stored unprocessed and found by linear search. Not thread-safe.
+ */
 public final class RequestHead {
     private static final int USUAL_HEADERS = 16;
 
     private final String method;
     private final String target;
-    private final Map<String, String> byLowerCaseName = HashMap.newHashMap(USUAL_HEADERS);
-    private final List<String> repeatedNames = new ArrayList<>();
+    private final List<String> names = new ArrayList<>(USUAL_HEADERS);
+    private final List<String> values = new ArrayList<>(USUAL_HEADERS);
     private OptionalLong arrivedMillis = OptionalLong.empty();
     private boolean isSecure;
 
@@ -30,12 +30,8 @@ public final class RequestHead {
 
     /** Adds a header. Call in order of arrival. */
     public RequestHead add(String name, String value) {
-        String key = name.toLowerCase(Locale.ROOT);
-        String earlier = byLowerCaseName.put(key, value);
-        if (earlier != null) {
-            byLowerCaseName.put(key, earlier + "," + value);
-            repeatedNames.add(name);
-        }
+        names.add(name);
+        values.add(value);
         return this;
     }
 
@@ -78,13 +74,19 @@ public final class RequestHead {
     }
 
     /** The value of a header, with repeated headers joined by commas; null if it is missing. */
-    public String header(String lowerCaseName) {
-        return byLowerCaseName.get(lowerCaseName);
+    public String header(String name) {
+        String found = null;
+        for (int i = 0; i < names.size(); i++) {
+            if (names.get(i).equalsIgnoreCase(name)) {
+                found = found == null ? values.get(i) : found + "," + values.get(i);
+            }
+        }
+        return found;
     }
 
-    /** The names of the headers that repeat an earlier one, as they were spelled. */
-    public List<String> repeatedNames() {
-        return repeatedNames;
+    /** The names of all headers, one per occurrence. */
+    public List<String> names() {
+        return names;
     }
 
     /** Omits the headers, some of which are secret. */
