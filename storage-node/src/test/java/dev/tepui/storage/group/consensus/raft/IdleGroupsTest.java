@@ -141,10 +141,8 @@ class IdleGroupsTest {
             assertThat(respond(pool.leader(0), request.payload()).payload()).containsOnly(0);
         });
         assertThat(respond(leader, new byte[5]).kind()).isEqualTo(Envelope.REJECTED);
-        Envelope request = CombinedHeartbeat.request(List.of(new Part(1, 2, 3, 4)));
-        assertThat(request.kind()).isEqualTo((byte) 9);
-        assertThat(HexFormat.of().formatHex(request.payload()))
-                .isEqualTo("000000010000000200000000000000030000000000000004");
+        assertThat(CombinedHeartbeat.request(List.of(new Part(1, 2, 3, 4))).encode())
+                .isEqualTo(HexFormat.of().parseHex("09000000010000000200000000000000030000000000000004"));
     }
 
     private static Envelope respond(Pool.Member member, byte[] request) {

@@ -58,6 +58,13 @@ public final class Envelope {
         return payload;
     }
 
+    public byte[] encode() {
+        byte[] result = new byte[1 + payload.length];
+        result[0] = kind;
+        System.arraycopy(payload, 0, result, 1, payload.length);
+        return result;
+    }
+
     static Envelope decode(ByteBuf content) {
         if (!content.isReadable()) {
             return text(REJECTED, "empty message");

@@ -37,26 +37,21 @@ record MemberFrame(boolean isRequest, int id, Object message) {
     private static final int REQUEST_HEAD_BYTES = 22;
     private static final int RESPONSE_HEAD_BYTES = 20;
     private static final byte[] EMPTY = {};
-    private static final byte[] ENVELOPE_NAME = Envelope.NAME.getBytes(StandardCharsets.US_ASCII);
 
     /** Earlier releases discard a request that has waited in their queues for longer than {@code timeoutMillis}. */
     ByteBuf encode(int timeoutMillis) {
         byte[] name = EMPTY;
-        byte[] kind = EMPTY;
         byte[] content = EMPTY;
         if (message instanceof Envelope envelope) {
-            name = ENVELOPE_NAME;
-            kind = new byte[] {envelope.kind()};
-            content = envelope.payload();
+            name = Envelope.NAME.getBytes(StandardCharsets.US_ASCII);
+            content = envelope.encode();
         } else if (message != null) {
             name = message.getClass().getName().getBytes(StandardCharsets.US_ASCII);
             content = ((Message) message).toByteArray();
         }
         byte[] header = message instanceof AppendEntriesRequest request ? header(request) : EMPTY;
         int command = isRequest ? REQUEST_COMMAND : RESPONSE_COMMAND;
-        int contentBytes = kind.length + content.length;
-        // TLS copies a composite buffer at several times the cost of a plain one.
-        ByteBuffer frame = ByteBuffer.allocate(REQUEST_HEAD_BYTES + name.length + header.length + contentBytes)
+        ByteBuffer head = ByteBuffer.allocate(REQUEST_HEAD_BYTES + name.length + header.length)
                 .put((byte) PROTOCOL)
                 .put((byte) (isRequest ? REQUEST : RESPONSE))
                 .putShort((short) (message == null ? KEEPALIVE_COMMAND : command))
@@ -64,14 +59,14 @@ record MemberFrame(boolean isRequest, int id, Object message) {
                 .putInt(id)
                 .put((byte) 1);
         if (isRequest) {
-            frame.putInt(timeoutMillis);
+            head.putInt(timeoutMillis);
         } else {
-            frame.putShort((short) 0);
+            head.putShort((short) 0);
         }
-        frame.putShort((short) name.length).putShort((short) header.length).putInt(contentBytes);
-        return Unpooled.wrappedBuffer(
-                        frame.put(name).put(header).put(kind).put(content).array())
-                .writerIndex(frame.position());
+        head.putShort((short) name.length).putShort((short) header.length).putInt(content.length);
+        head.put(name).put(header);
+        return Unpooled.wrappedUnmodifiableBuffer(
+                Unpooled.wrappedBuffer(head.array(), 0, head.position()), Unpooled.wrappedBuffer(content));
     }
 
     /** Earlier releases select the replica's thread by this header. */

@@ -16,8 +16,7 @@ class PeerDisksTest {
         Envelope response = PeerDisks.response(health);
 
         assertThat(Envelope.DISK_HEALTH).isEqualTo((byte) 10);
-        assertThat(response.kind()).isEqualTo((byte) 3);
-        assertThat(HexFormat.of().formatHex(response.payload())).isEqualTo("020000000000000bb8");
+        assertThat(HexFormat.of().formatHex(response.encode())).isEqualTo("03020000000000000bb8");
         assertThat(PeerDisks.parse(response)).isEqualTo(health);
     }
 
