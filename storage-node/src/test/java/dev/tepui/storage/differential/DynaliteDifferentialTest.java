@@ -166,19 +166,16 @@ class DynaliteDifferentialTest {
     }
 
     /**
-     * For a filter or a projection, dynalite does not fetch from the table what a local index lacks. It therefore gets
-     * the equivalent request for an index that lacks nothing.
+     * For a projection, dynalite does not fetch from the table what a local index lacks. It therefore gets the
+     * equivalent request for an index that lacks nothing.
      */
     private static Request withoutFetches(Request request) {
         Map<String, Object> parameters = request.parameters();
         if (!RandomRequests.KEYS_ONLY_INDEX.equals(parameters.get("IndexName"))
-                || !parameters.containsKey("ProjectionExpression") && !parameters.containsKey("FilterExpression")) {
+                || !parameters.containsKey("ProjectionExpression")) {
             return request;
         }
         parameters.put("IndexName", RandomRequests.FULL_INDEX);
-        if (!parameters.containsKey("Select")) {
-            parameters.putIfAbsent("ProjectionExpression", "p, s, n");
-        }
         return Request.of(request.operation(), parameters);
     }
 

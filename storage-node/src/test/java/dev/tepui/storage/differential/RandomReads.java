@@ -37,11 +37,15 @@ final class RandomReads {
     private Request scan() {
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         StringBuilder body = new StringBuilder("{\"TableName\":\"random\"");
-        index(body);
-        if (random.nextBoolean()) {
+        String index = index(body);
+        boolean filtered = random.nextBoolean();
+        if (filtered) {
             body.append(",\"FilterExpression\":\"").append(condition(values, 0)).append('"');
         }
-        project(body);
+        // Dynalite cannot filter index entries and then fetch their items.
+        if (!filtered || !RandomRequests.KEYS_ONLY_INDEX.equals(index)) {
+            project(body);
+        }
         values(body, values);
         return new Request("Scan", body + requests.readOptions());
     }

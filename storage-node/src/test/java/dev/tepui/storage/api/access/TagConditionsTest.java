@@ -181,7 +181,10 @@ class TagConditionsTest {
     void shouldRequireTagResourceToCreateATableWithTags() {
         String create = statement("Allow", "CreateTable", "");
         restrictSession(policy(create));
-        assertAllowed("CreateTable", CREATE.formatted("unconditional", tag("team", "bank")));
+        assertAllowed("CreateTable", CREATE.formatted("plain", ""));
+        assertThat(server.call("CreateTable", CREATE.formatted("tagged", tag("team", "bank")))
+                        .body())
+                .contains(DENIED, "dynamodb:TagResource");
 
         restrictSession(
                 policy(create, statement("Allow", "TagResource", "`StringEquals`: {`aws:RequestTag/team`: `shop`}")));

@@ -95,7 +95,7 @@ class TableLimitMetricsTest {
     void shouldReportOnlyTheMaximumForOnDemandTables() {
         server.call("CreateTable", """
                 {"TableName":"orders","BillingMode":"PAY_PER_REQUEST",%s,
-                 "OnDemandThroughput":{"MaxReadRequestUnits":300,"MaxWriteRequestUnits":-1}}""".formatted(KEY));
+                 "OnDemandThroughput":{"MaxReadRequestUnits":300}}""".formatted(KEY));
         scale(null, Units.WRITE, 400);
         watch();
 

@@ -73,8 +73,7 @@ class IndexChangesJsonTest {
     @Test
     void shouldIgnoreAttributeDefinitionsWhenNoIndexChanges() {
         TableChange change = read("{\"TableName\":\"orders\",\"DeletionProtectionEnabled\":true,"
-                + "\"AttributeDefinitions\":[{\"AttributeName\":\"x\",\"AttributeType\":\"N\"}],"
-                + "\"GlobalSecondaryIndexUpdates\":[]}");
+                + "\"AttributeDefinitions\":[{\"AttributeName\":\"x\",\"AttributeType\":\"N\"}]}");
 
         assertThat(change.indexes()).isEmpty();
         assertThat(change.attributes()).isEmpty();
