@@ -23,7 +23,6 @@ import dev.tepui.storage.api.stream.StreamOperations;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.ResourceArns;
-import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.wire.json.TableName;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.BulkOperationArn;
@@ -101,12 +100,11 @@ final class RequiredPermissions {
 
     /**
      * As in IAM, creating a table with tags also needs TagResource, so that it cannot bypass the conditions on that
-     * action. Session policies without tag conditions are exempt, because earlier releases did not require it.
+     * action. Only a session policy can restrict it, because RBAC has one verb for each kind of change.
      */
     private static boolean needsTagResource(String operation, Call call) {
-        Policy session = operation.equals("CreateTable") ? RequestPolicies.sessionPolicy(call) : null;
-        return session != null
-                && session.testsTags()
+        return operation.equals("CreateTable")
+                && RequestPolicies.sessionPolicy(call) != null
                 && !RequestTags.added(call.request()).isEmpty();
     }
 

@@ -16,7 +16,7 @@ record UpdateContinuousBackups(
         implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        ContinuousBackupsSpecification wanted = ContinuousBackupsJson.read(call.request());
+        ContinuousBackupsSpecification wanted = ContinuousBackupsJson.readUpdate(call.request());
         return lookup.table(call, call.tableName()).thenCompose(table -> {
             if (!wanted.enabled() && !table.continuousBackups().enabled()) {
                 return description.of(table);

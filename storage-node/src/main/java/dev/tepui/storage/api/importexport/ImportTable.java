@@ -7,6 +7,7 @@ import dev.tepui.storage.archive.importexport.ImportRequest;
 import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.StructureJson;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
         ImportRequest wanted = ImportRequest.of(request, exchanges.model());
+        CapacityJson.checkNewMaxima(request.structure("TableCreationParameters"));
         String name = call.account().qualify(wanted.table().name());
         call.scope().checkDestinations(Destinations.ofPrefix(wanted.bucket(), wanted.prefix()));
         encryption.check(request.structure("TableCreationParameters"), "SSESpecification");

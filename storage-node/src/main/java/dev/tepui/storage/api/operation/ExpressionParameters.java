@@ -113,13 +113,12 @@ public record ExpressionParameters(List<String> parameters, List<String> withVal
         }
     }
 
-    /** An empty map counts as absent. */
+    /** As in DynamoDB, an empty map counts as present. */
     private static List<String> present(List<Structure> parts, List<String> parameters) {
         List<String> present = new ArrayList<>();
         for (String parameter : parameters) {
             for (Structure part : parts) {
-                Object value = part.get(parameter);
-                if (value != null && !(value instanceof Map<?, ?> map && map.isEmpty())) {
+                if (part.has(parameter)) {
                     present.add(parameter);
                     break;
                 }

@@ -24,7 +24,7 @@ public record FullPrimaryKey(Map<String, AttributeValue> key, Condition rest) {
      *
      * @param where null if there is no WHERE clause
      * @return empty if the clause does not address a single item
-     * @throws ExpressionException with DynamoDB's message, if an attribute has several equalities or an invalid value
+     * @throws ExpressionException with DynamoDB's message, if an attribute has several values or an invalid one
      */
     public static Optional<FullPrimaryKey> of(Condition where, Keys keys) {
         Optional<FullPrimaryKey> whole = find(where, keys);
@@ -36,7 +36,7 @@ public record FullPrimaryKey(Map<String, AttributeValue> key, Condition rest) {
     /**
      * Like {@link #of}, but does not validate the values.
      *
-     * @throws ExpressionException with DynamoDB's message, if an attribute has several equalities
+     * @throws ExpressionException with DynamoDB's message, if an attribute has several values
      */
     public static Optional<FullPrimaryKey> find(Condition where, Keys keys) {
         List<Condition> rest = new ArrayList<>(KeyConjuncts.of(where));
@@ -46,7 +46,11 @@ public record FullPrimaryKey(Map<String, AttributeValue> key, Condition rest) {
                     .filter(part ->
                             KeyConjuncts.equality(part, attribute.name()).isPresent())
                     .toList();
-            if (equalities.size() > 1) {
+            List<AttributeValue> values = equalities.stream()
+                    .map(part -> KeyConjuncts.equality(part, attribute.name()).orElseThrow())
+                    .distinct()
+                    .toList();
+            if (values.size() > 1) {
                 throw new ExpressionException("Multiple conditions on same key " + attribute.name()
                         + ". Only single item Update/Insert/Delete are supported");
             }
@@ -54,9 +58,7 @@ public record FullPrimaryKey(Map<String, AttributeValue> key, Condition rest) {
                 return Optional.empty();
             }
             rest.removeAll(equalities);
-            key.put(
-                    attribute.name(),
-                    KeyConjuncts.equality(equalities.get(0), attribute.name()).orElseThrow());
+            key.put(attribute.name(), values.getFirst());
         }
         return Optional.of(new FullPrimaryKey(key, KeyConjuncts.join(rest)));
     }

@@ -21,8 +21,9 @@ import java.util.TreeMap;
  * @param filter the conditions that the ranges do not express, or null
  * @param order the order in which to read the ranges
  * @param resumesByPartition whether a NextToken counts partitions instead of ranges
+ * @param isQuery whether a conjunct of the whole clause fixes the partition key, as the key condition of a Query does
  */
-public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Order order, boolean resumesByPartition) {
+public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Order order, boolean resumesByPartition, boolean isQuery) {
     /** Fifty partitions with a hundred sort keys each, which are DynamoDB's limits for IN lists. */
     static final int RANGES_MAX = 5_000;
 
@@ -92,7 +93,7 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
                 throw new ExpressionException("Must have at least one non-optional hash key condition in WHERE clause"
                         + " when using ORDER BY clause.");
             }
-            return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN, false);
+            return new KeyPlan(null, Overlap.ALLOWED, select.where(), Order.SCAN, false, false);
         }
         checkOrderOfPartitions(select.order(), keys, branches.ranges());
         boolean scattered =
@@ -102,7 +103,8 @@ public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Ord
                 branches.overlap(),
                 branches.filter(),
                 scattered ? Order.SCAN : order,
-                branches.form() == KeyBranches.Form.SORT_KEY_BRANCHES);
+                branches.form() == KeyBranches.Form.SORT_KEY_BRANCHES,
+                branches.form() != KeyBranches.Form.SCATTERED);
     }
 
     /** The key attributes if the plan selects exactly one key; otherwise empty. */

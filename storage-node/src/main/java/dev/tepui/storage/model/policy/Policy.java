@@ -42,11 +42,6 @@ public final class Policy {
         return new PolicyReader(null).read(json);
     }
 
-    /** Whether a condition or a variable refers to the tags of the table or of the request. */
-    public boolean testsTags() {
-        return testsTags;
-    }
-
     /** Whether every member of a pool with that version can parse the policy. One that cannot denies all requests. */
     public boolean isSupportedBy(int poolVersion) {
         return usedKeys.contains(ConditionKey.PRINCIPAL_TAG)

@@ -125,10 +125,33 @@ public final class CapacityJson {
             return 0;
         }
         if (units < 1 && units != NO_MAXIMUM) {
-            throw ApiError.invalidParameter("Requested " + member + " for OnDemandThroughput for "
-                    + TableChange.subject(indexOrNull) + " is outside of valid range");
+            throw invalidMaximum(member, indexOrNull);
         }
         return units;
+    }
+
+    /**
+     * Rejects the value that removes a maximum in a request that creates a table. Declarations and stored imports skip
+     * this check, because they may contain that value.
+     */
+    public static void checkNewMaxima(Structure table) {
+        checkNewMaxima(table, null);
+        table.structures("GlobalSecondaryIndexes").forEach(index -> checkNewMaxima(index, index.string("IndexName")));
+    }
+
+    private static void checkNewMaxima(Structure tableOrIndex, String indexOrNull) {
+        Throughput given = onDemand(tableOrIndex, indexOrNull);
+        if (given != null && given.readUnits() == NO_MAXIMUM) {
+            throw invalidMaximum("MaxReadRequestUnits", indexOrNull);
+        }
+        if (given != null && given.writeUnits() == NO_MAXIMUM) {
+            throw invalidMaximum("MaxWriteRequestUnits", indexOrNull);
+        }
+    }
+
+    private static ApiError invalidMaximum(String member, String indexOrNull) {
+        return ApiError.invalidParameter("Requested " + member + " for OnDemandThroughput for "
+                + TableChange.subject(indexOrNull) + " is outside of valid range");
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.tepui.storage.wire.json;
 
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
+import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 
 /** Reads and writes the member PointInTimeRecoverySpecification. */
@@ -8,6 +9,16 @@ public final class ContinuousBackupsJson {
     static final String MEMBER = "PointInTimeRecoverySpecification";
 
     private ContinuousBackupsJson() {}
+
+    /** Like {@link #read}, but rejects a recovery period that has no effect. Declarations may keep theirs. */
+    public static ContinuousBackupsSpecification readUpdate(Structure request) {
+        ContinuousBackupsSpecification wanted = read(request);
+        if (!wanted.enabled() && request.structure(MEMBER).has("RecoveryPeriodInDays")) {
+            throw ApiError.validation(
+                    "Invalid Request: Cannot specify RecoveryPeriodInDays when disabling point-in-time recovery.");
+        }
+        return wanted;
+    }
 
     /** Returns the request's continuous backup settings; null if unspecified. */
     public static ContinuousBackupsSpecification read(Structure request) {

@@ -53,6 +53,9 @@ public final class TableChangeJson {
                     + "ReplicaTransitRoleArn, MultiRegionConsistency, DeletionProtectionEnabled, OnDemandThroughput, "
                     + "WarmThroughput or TableClass is required");
         }
+        if (request.get("GlobalSecondaryIndexUpdates") instanceof Collection<?> updates && updates.isEmpty()) {
+            throw ApiError.invalidParameter("List of GlobalSecondaryIndexUpdates is empty");
+        }
         BillingMode billingMode = CapacityJson.billingMode(request);
         if (billingMode == BillingMode.PAY_PER_REQUEST && request.has("ProvisionedThroughput")) {
             throw ApiError.validation(TableChange.THROUGHPUT_NOT_ALLOWED);

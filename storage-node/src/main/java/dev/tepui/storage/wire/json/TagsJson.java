@@ -42,9 +42,7 @@ public final class TagsJson {
         Set<String> keys = new HashSet<>();
         for (Structure given : request.structures("Tags")) {
             Tag tag = new Tag(given.string("Key"), given.string("Value"));
-            if (tag.key().regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {
-                throw ApiError.validation("Tag Key cannot be prefixed with aws:, Key: " + tag.key());
-            }
+            checkNotReserved(tag.key());
             if (!keys.add(tag.key())) {
                 throw ApiError.validation("Duplicate Tag Keys provided as input: Duplicate Tag Key found " + tag.key());
             }
@@ -54,6 +52,13 @@ public final class TagsJson {
             throw ApiError.validation(TableDefinition.TOO_MANY_TAGS);
         }
         return tags;
+    }
+
+    /** Rejects a key that only AWS may add or remove. */
+    public static void checkNotReserved(String key) {
+        if (key.regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {
+            throw ApiError.validation("Tag Key cannot be prefixed with aws:, Key: " + key);
+        }
     }
 
     /** Writes tags as an array. */

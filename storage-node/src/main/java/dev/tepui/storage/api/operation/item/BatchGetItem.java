@@ -26,6 +26,7 @@ import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -89,7 +90,7 @@ public final class BatchGetItem implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        List<RequestedKey> wanted = wanted((Map<?, ?>) call.request().get("RequestItems"));
+        List<RequestedKey> wanted = withoutRepeats(call, wanted((Map<?, ?>) call.request().get("RequestItems")));
         List<String> names = wanted.stream().map(part -> part.name()).toList();
         Capacity capacity = Capacity.of(call.request());
         return tables.withTables(call, names, found -> {
@@ -140,6 +141,25 @@ public final class BatchGetItem implements Operation {
             wanted.add(ofTable);
         }
         return wanted;
+    }
+
+    /** A key that the request lists both under a table's name and under its ARN is read once, for the first. */
+    private static List<RequestedKey> withoutRepeats(Call call, List<RequestedKey> wanted) {
+        if (wanted.size() == 1) {
+            return wanted;
+        }
+        Map<String, Set<Map<String, AttributeValue>>> seen = new HashMap<>();
+        List<RequestedKey> distinct = new ArrayList<>();
+        for (RequestedKey part : wanted) {
+            Set<Map<String, AttributeValue>> ofTable =
+                    seen.computeIfAbsent(call.scope().table(part.name()), first -> new HashSet<>());
+            List<Map<String, AttributeValue>> keys =
+                    part.keys().stream().filter(ofTable::add).toList();
+            if (!keys.isEmpty()) {
+                distinct.add(new RequestedKey(part.name(), part.request(), keys, part.options()));
+            }
+        }
+        return distinct;
     }
 
     private List<Supplier<CompletionStage<Found>>> calls(Call call, List<TableRead> tableReads) {

@@ -65,11 +65,17 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
             return page.items().size();
         }
         int count = 0;
-        for (int i = 0; i < page.items().size(); i++) {
-            Bytes item = page.whole(i);
-            count += item != null && request.filter().passes(attributes(item)) ? 1 : 0;
+        for (Bytes item : page.items()) {
+            count += request.filter().passes(attributes(item)) ? 1 : 0;
         }
         return count;
+    }
+
+    /** Whether the item at a position passes the filter, which sees only the attributes that the index projects. */
+    public boolean passes(int position, Map<String, AttributeValue> whole) {
+        Filter filter = request.filter();
+        boolean needsEntry = index.kind() == IndexAccess.Kind.LOCAL && !filter.isWithin(index);
+        return filter.passes(needsEntry ? attributes(page.items().get(position)) : whole);
     }
 
     private int writeItems(JsonOutput out) {
@@ -83,7 +89,7 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
                 continue;
             }
             Map<String, AttributeValue> attributes = mustBeKnown ? attributes(item) : null;
-            if (!filter.passes(attributes)) {
+            if (!passes(i, attributes)) {
                 continue;
             }
             count++;

@@ -51,7 +51,7 @@ record SelectPage(Statement.Select select, PageResponse response, int range) {
             return true;
         }
         Map<String, AttributeValue> attributes = ItemCodec.decode(whole.array()).attributes();
-        if (!filter.passes(attributes)) {
+        if (!response.passes(position, attributes)) {
             return false;
         }
         if (select.columns() == null) {

@@ -66,8 +66,8 @@ record SelectReader(TableLookup tables, Groups groups) {
             request.checkPaths(table);
             request.selection().checkWithin(index);
 
-            if (plan.ranges() != null) {
-                // As with Query and Scan, only a scan may filter on attributes that the index does not project.
+            if (plan.isQuery()) {
+                // As in DynamoDB, other statements may filter on attributes that the index does not project.
                 request.filter().checkWithin(index);
             }
             List<SelectRanges.Range> ranges = SelectRanges.of(index, plan);

@@ -11,6 +11,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.WarmThroughputRules;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class CreateTable implements Operation {
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         TableDefinition definition = TableDefinitionJson.definition(call.request());
+        CapacityJson.checkNewMaxima(call.request());
         description.encryption().check(call.request(), "SSESpecification");
         checkWarmThroughput(definition);
         String problem =

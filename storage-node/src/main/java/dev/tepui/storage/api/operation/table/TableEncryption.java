@@ -57,6 +57,15 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
         }
     }
 
+    /** Rejects an UpdateTable request that disables the encryption of a table that has none. */
+    void checkChange(Table table, Structure request) {
+        Structure wanted = request.structure("SSESpecification");
+        if (wanted != null && Boolean.FALSE.equals(wanted.get("Enabled")) && describedKey(table) == null) {
+            // DynamoDB's text refers to its own default key.
+            throw ApiError.invalidParameter("Table is already encrypted by default");
+        }
+    }
+
     /** Notes the settings of a request that {@link #check} has accepted and that has succeeded. */
     public void record(Table table, Structure request, String parameter) {
         Structure wanted = request.structure(parameter);

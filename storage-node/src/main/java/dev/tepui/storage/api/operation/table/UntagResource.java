@@ -6,6 +6,7 @@ import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.pool.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
+import dev.tepui.storage.wire.json.TagsJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -27,6 +28,7 @@ public final class UntagResource implements Operation {
         if (keys.isEmpty()) {
             throw ApiError.validation("Atleast one Tag Key needs to be provided as Input.");
         }
+        keys.forEach(TagsJson::checkNotReserved);
         TableChange change = TableChange.ofTags(List.of(), keys);
         return tables.findForChange(call, name).thenCompose(table -> {
             if (table == null) {

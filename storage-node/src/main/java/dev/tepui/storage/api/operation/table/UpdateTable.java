@@ -53,6 +53,7 @@ public final class UpdateTable implements Operation {
             }
             TableChange change = withoutDefaultClass(wanted.keepingTypesOf(table.definition()), table.definition());
             checkPossible(table, change);
+            description.encryption().checkChange(table, call.request());
             AttributeRedefinition.check(table.definition(), wanted);
             return provisioning.update(table, change, call.attempt("change")).thenCompose(changed -> {
                 description.encryption().record(changed, call.request(), "SSESpecification");
