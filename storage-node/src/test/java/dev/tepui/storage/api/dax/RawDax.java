@@ -135,6 +135,11 @@ public final class RawDax implements AutoCloseable {
 
     /** Reads the next unframed response: the given number of values after the codes, or the values of an error. */
     Response read(int values) throws IOException {
+        return Response.of(readBytes(values));
+    }
+
+    /** Like {@link #read}, but does not decode the response. */
+    public byte[] readBytes(int values) throws IOException {
         ByteArrayOutputStream response = new ByteArrayOutputStream();
         ValueBoundaryScanner end = new ValueBoundaryScanner();
         int left = 1 + values;
@@ -145,7 +150,7 @@ public final class RawDax implements AutoCloseable {
                 left = response.size() > 1 && left == 1 + values ? 2 : left - 1;
             }
         }
-        return Response.of(response.toByteArray());
+        return response.toByteArray();
     }
 
     /** Whether the server closes the connection within the timeout, without sending anything more. */

@@ -29,6 +29,9 @@ class BatchMethodsTest {
 
     private static final String TWO = "<63\"ada\" c1350000> ";
 
+    /** The Java 1 client fails if a table is missing among the unprocessed keys. */
+    private static final String NONE_UNPROCESSED = "a1" + ORDERS + "80 ";
+
     /** 12.5. */
     private static final String TOTAL = "<02 c48220187d> ";
 
@@ -52,7 +55,7 @@ class BatchMethodsTest {
                         + "'ReturnConsumedCapacity':'TOTAL'}");
         assertThat(exchange.respond(GET, get))
                 .isEqualTo(
-                        hex("82 a1" + ORDERS + "82" + ONE + TOTAL + "a0 81 <" + ORDERS + "fb4000000000000000 f6f6f6>"));
+                        hex("82 a1" + ORDERS + "82" + ONE + TOTAL + NONE_UNPROCESSED + "81 <" + ORDERS + "fb4000000000000000 f6f6f6>"));
     }
 
     @Test
@@ -61,7 +64,7 @@ class BatchMethodsTest {
         String projection = "<82 01 82 82 12 65\"total\" 82 12 63\"who\">";
 
         assertThat(exchange.respond(GET, "a1" + ORDERS + "83 f4" + projection + "82" + ONE + TWO + "f6"))
-                .isEqualTo(hex("82 a1" + ORDERS + "81 bf 00 c48220187d 01 63\"ada\" ff a0 80"));
+                .isEqualTo(hex("82 a1" + ORDERS + "81 bf 00 c48220187d 01 63\"ada\" ff" + NONE_UNPROCESSED + "80"));
     }
 
     @Test

@@ -61,6 +61,14 @@ class ReadMethodsTest {
         assertThat(exchange.respond(SCAN, ORDERS + "bf 09" + ONE + "ff")).isEqualTo(hex(second));
     }
 
+    /** The Java 1 client sends an empty start key with every first page. */
+    @Test
+    void shouldIgnoreAnEmptyStartKey() {
+        assertThat(exchange.respond(SCAN, ORDERS + "bf 09 <> ff")).isEqualTo(exchange.respond(SCAN, ORDERS + "f6"));
+        assertThat(exchange.request(SCAN, ORDERS + "bf 09 <> 0b <\"byTotal\"> ff"))
+                .isEqualTo("{'TableName':'orders','IndexName':'byTotal'}");
+    }
+
     @Test
     void shouldReturnTheProjectedAttributes() {
         // total, who
