@@ -51,11 +51,12 @@ final class BatchGetItem implements Method {
         found.forEach((name, items) -> writeItems(views.get(name), (List<?>) items, out.key((String) name)));
         out.endMap();
         Map<?, ?> unprocessed = (Map<?, ?>) response.get("UnprocessedKeys");
-        out.beginMap(unprocessed.size());
-        unprocessed.forEach((name, wanted) -> {
-            List<?> keys = (List<?>) ((Map<?, ?>) wanted).get("Keys");
-            out.key((String) name).beginArray(keys.size());
-            keys.forEach(key -> views.get(name).table().writeKey(((Item) key).attributes(), out));
+        // The Java 1 client fails on an empty map. All clients skip a table without keys.
+        out.beginMap(views.size());
+        views.forEach((name, view) -> {
+            List<?> keys = unprocessed.get(name) instanceof Map<?, ?> wanted ? (List<?>) wanted.get("Keys") : List.of();
+            out.key(name).beginArray(keys.size());
+            keys.forEach(key -> view.table().writeKey(((Item) key).attributes(), out));
             out.endArray();
         });
         out.endMap().endArray();

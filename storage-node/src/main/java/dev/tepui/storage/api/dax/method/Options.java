@@ -13,6 +13,7 @@ import java.util.Map;
 
 /** The optional parameters of a DAX request, keyed by numbers that are the same for all methods. */
 record Options(Map<String, Object> byNumber) {
+    private static final String PROJECTION = "0";
     private static final String RETURN_VALUES = "7";
     private static final String INDEX_NAME = "11";
 
@@ -48,7 +49,7 @@ record Options(Map<String, Object> byNumber) {
      * Adds the options to the request object as members, along with the placeholders of its expressions.
      *
      * @param texts the translator of the request's expressions that are not options
-     * @param keys the table's key schema, for the exclusive start key; null if the request has none
+     * @param keys the table's key schema, for a Query or Scan; null for other requests
      * @return the projection, or null if the client requests whole items
      */
     ProjectedPaths write(JsonText request, ExpressionTranslator texts, KeySchema keys) {
@@ -59,7 +60,7 @@ record Options(Map<String, Object> byNumber) {
                 continue;
             }
             switch (option.getKey()) {
-                case "0" -> {
+                case PROJECTION -> {
                     projection = texts.projection(Arguments.bytes(value));
                     request.member("ProjectionExpression", projection.expression());
                 }
@@ -72,12 +73,12 @@ record Options(Map<String, Object> byNumber) {
                 case "6" -> request.member("ReturnItemCollectionMetrics", name(value, METRICS));
                 case RETURN_VALUES -> request.member("ReturnValues", name(value, RETURNED_VALUES));
                 case "8" -> request.member("UpdateExpression", texts.update(Arguments.bytes(value)));
-                case "9" -> Values.toJson(startKey(Arguments.key(value), keys), request.name("ExclusiveStartKey"));
+                case "9" -> writeStartKey(Arguments.key(value), keys, request);
                 case "10" -> request.member("FilterExpression", texts.condition(Arguments.bytes(value)));
                 case INDEX_NAME -> request.member("IndexName", Arguments.name(value));
                 case "13" -> request.member("Limit", Arguments.number(value));
                 case "14" -> request.member("ScanIndexForward", isTrue(value));
-                case "15" -> request.member("Select", name(value, SELECTIONS));
+                case "15" -> writeSelect(name(value, SELECTIONS), keys, request);
                 case "16" -> request.member("Segment", Arguments.number(value));
                 case "17" -> request.member("TotalSegments", Arguments.number(value));
                 case "19" -> request.member("ClientRequestToken", Arguments.name(value));
@@ -86,6 +87,27 @@ record Options(Map<String, Object> byNumber) {
         }
         texts.write(request);
         return projection;
+    }
+
+    /**
+     * The Go 2 client sends ALL_ATTRIBUTES when Select is unset. That value therefore counts as unset, except where it
+     * is valid and changes the result: for a local index without a projection.
+     */
+    private void writeSelect(String select, KeySchema keys, JsonText request) {
+        boolean fetchesItems = keys != null
+                && hasIndex()
+                && byNumber.get(PROJECTION) == null
+                && keys.hasLocalIndex(Arguments.name(byNumber.get(INDEX_NAME)));
+        if (fetchesItems || !select.equals("ALL_ATTRIBUTES")) {
+            request.member("Select", select);
+        }
+    }
+
+    /** The Java 1 client sends no bytes when there is no start key. */
+    private void writeStartKey(byte[] key, KeySchema keys, JsonText request) {
+        if (key.length > 0) {
+            Values.toJson(startKey(key, keys), request.name("ExclusiveStartKey"));
+        }
     }
 
     /** The start key of an index has more attributes than the table's key, so it includes their names. */
