@@ -94,6 +94,19 @@ class DaxServerTest {
         }
     }
 
+    /** The Java 1 client sends these requests. */
+    @Test
+    void shouldRejectTableOperationsAndContinue() throws IOException {
+        try (RawDax client = connect(0)) {
+            Response describe = client.send(request(-819330193L, out -> out.bytes(utf8("orders")))).read(1);
+            Response list = client.send(request(1874119219L, out -> out.nil().number(0))).read(1);
+
+            assertThat(describe.message()).startsWith("DescribeTable is not available to DAX clients");
+            assertThat(list.message()).startsWith("ListTables is not available to DAX clients");
+            assertThat(client.send(getItem("orders", "1")).read(1).codes()).isEmpty();
+        }
+    }
+
     @Test
     void shouldThrottleAReadThatIsNotAdmittedInTime() throws IOException {
         server.occupy(Gate.READS, "orders", 10);

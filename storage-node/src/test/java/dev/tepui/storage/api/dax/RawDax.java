@@ -142,12 +142,15 @@ public final class RawDax implements AutoCloseable {
     public byte[] readBytes(int values) throws IOException {
         ByteArrayOutputStream response = new ByteArrayOutputStream();
         ValueBoundaryScanner end = new ValueBoundaryScanner();
-        int left = 1 + values;
-        while (left > 0) {
+        int read = 0;
+        int wanted = 1 + values;
+        while (read < wanted) {
             byte next = in.readByte();
             response.write(next);
             if (end.find(new byte[] {next}, 0, 1) > 0) {
-                left = response.size() > 1 && left == 1 + values ? 2 : left - 1;
+                read++;
+                // The codes of a success are one byte. Those of an error are followed by two values.
+                wanted = read == 1 && response.size() > 1 ? 3 : wanted;
             }
         }
         return response.toByteArray();

@@ -19,7 +19,13 @@ public final class Methods {
     private static final Map<Long, MetadataMethod> LOOKUPS = Map.of(
             -742646399L, new DefineKeySchema(),
             -1230579644L, new DefineAttributeListId(),
-            670678385L, new DefineAttributeList());
+            670678385L, new DefineAttributeList(),
+            -313431286L, new TableOperation("CreateTable", 1),
+            383747477L, new TableOperation("UpdateTable", 1),
+            2120496185L, new TableOperation("DeleteTable", 1),
+            -819330193L, new TableOperation("DescribeTable", 1),
+            1874119219L, new TableOperation("ListTables", 2),
+            -475661135L, new TableOperation("DescribeLimits", 0));
 
     private Methods() {}
 
