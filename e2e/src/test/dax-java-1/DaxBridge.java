@@ -3,9 +3,11 @@ import com.amazon.dax.client.dynamodbv2.ClusterDaxClient;
 import com.amazonaws.AmazonServiceException;
 import com.amazonaws.auth.EnvironmentVariableCredentialsProvider;
 import com.amazonaws.services.dynamodbv2.AmazonDynamoDB;
+import com.amazonaws.services.dynamodbv2.model.AttributeValue;
 import com.amazonaws.services.dynamodbv2.model.TransactionCanceledException;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
@@ -20,7 +22,14 @@ static final ObjectMapper JSON = new ObjectMapper()
         .setVisibility(PropertyAccessor.ALL, Visibility.NONE)
         .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
         .setPropertyNamingStrategy(PropertyNamingStrategy.UPPER_CAMEL_CASE)
-        .setSerializationInclusion(JsonInclude.Include.NON_NULL);
+        .setSerializationInclusion(JsonInclude.Include.NON_NULL)
+        .addMixIn(AttributeValue.class, NullMember.class);
+
+/** The only field with another name. */
+static class NullMember {
+    @JsonProperty("NULL")
+    Boolean nULLValue;
+}
 
 void main(String[] arguments) throws IOException {
     AmazonDynamoDB dax = new ClusterDaxClient(new ClientConfig()

@@ -31,7 +31,8 @@ const server = createServer(async (call, response) => {
     body = await send(operation[0].toLowerCase() + operation.slice(1), request);
   } catch (error) {
     response.statusCode = error.statusCode > 0 ? error.statusCode : 400;
-    body = { __type: error.code, message: error.message, CancellationReasons: error.cancellationReasons };
+    const message = error.message.replace(`${error.code}: `, '');
+    body = { __type: error.code, message, CancellationReasons: error.cancellationReasons };
   }
   response.end(JSON.stringify(body, toBase64));
 });
