@@ -23,7 +23,13 @@ import java.util.TreeMap;
  * @param resumesByPartition whether a NextToken counts partitions instead of ranges
  * @param isQuery whether a conjunct of the whole clause fixes the partition key, as the key condition of a Query does
  */
-public record KeyPlan(List<Range> ranges, Overlap overlap, Condition filter, Order order, boolean resumesByPartition, boolean isQuery) {
+public record KeyPlan(
+        List<Range> ranges,
+        Overlap overlap,
+        Condition filter,
+        Order order,
+        boolean resumesByPartition,
+        boolean isQuery) {
     /** Fifty partitions with a hundred sort keys each, which are DynamoDB's limits for IN lists. */
     static final int RANGES_MAX = 5_000;
 

@@ -98,8 +98,10 @@ class DaxServerTest {
     @Test
     void shouldRejectTableOperationsAndContinue() throws IOException {
         try (RawDax client = connect(0)) {
-            Response describe = client.send(request(-819330193L, out -> out.bytes(utf8("orders")))).read(1);
-            Response list = client.send(request(1874119219L, out -> out.nil().number(0))).read(1);
+            Response describe = client.send(request(-819330193L, out -> out.bytes(utf8("orders"))))
+                    .read(1);
+            Response list = client.send(request(1874119219L, out -> out.nil().number(0)))
+                    .read(1);
 
             assertThat(describe.message()).startsWith("DescribeTable is not available to DAX clients");
             assertThat(list.message()).startsWith("ListTables is not available to DAX clients");

@@ -90,7 +90,8 @@ public final class BatchGetItem implements Operation {
 
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
-        List<RequestedKey> wanted = withoutRepeats(call, wanted((Map<?, ?>) call.request().get("RequestItems")));
+        List<RequestedKey> wanted =
+                withoutRepeats(call, wanted((Map<?, ?>) call.request().get("RequestItems")));
         List<String> names = wanted.stream().map(part -> part.name()).toList();
         Capacity capacity = Capacity.of(call.request());
         return tables.withTables(call, names, found -> {

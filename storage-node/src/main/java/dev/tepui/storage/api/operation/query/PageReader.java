@@ -47,7 +47,8 @@ public final class PageReader {
         /** The page that a request reads from a range. */
         public static PageSpec of(
                 PageRequest request, IndexAccess index, KeyCodec.Range range, Read.Direction direction) {
-            boolean wholeItems = index.kind() == IndexAccess.Kind.LOCAL && !request.selection().isWithin(index);
+            boolean wholeItems = index.kind() == IndexAccess.Kind.LOCAL
+                    && !request.selection().isWithin(index);
             return new PageSpec(
                     index, range, direction, request.limit(), PAGE_MAX_BYTES, request.consistent(), wholeItems);
         }

@@ -54,8 +54,8 @@ class BatchMethodsTest {
                         + "{'who':{'S':'ada'},'no':{'N':'1'}},{'who':{'S':'ada'},'no':{'N':'2'}}]}},"
                         + "'ReturnConsumedCapacity':'TOTAL'}");
         assertThat(exchange.respond(GET, get))
-                .isEqualTo(
-                        hex("82 a1" + ORDERS + "82" + ONE + TOTAL + NONE_UNPROCESSED + "81 <" + ORDERS + "fb4000000000000000 f6f6f6>"));
+                .isEqualTo(hex("82 a1" + ORDERS + "82" + ONE + TOTAL + NONE_UNPROCESSED + "81 <" + ORDERS
+                        + "fb4000000000000000 f6f6f6>"));
     }
 
     @Test

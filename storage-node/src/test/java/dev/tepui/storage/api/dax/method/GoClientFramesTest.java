@@ -52,7 +52,8 @@ class GoClientFramesTest {
                     response = exchange(client, bytes(line.substring(2)));
                 }
                 // A response that matches keeps its readable notation.
-                boolean differs = line.startsWith("< ") && !hex(line.substring(2)).equals(response);
+                boolean differs =
+                        line.startsWith("< ") && !hex(line.substring(2)).equals(response);
                 actual.append(differs ? "< " + response : line).append('\n');
             }
         }
