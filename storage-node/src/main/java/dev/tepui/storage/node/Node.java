@@ -335,7 +335,7 @@ public final class Node implements AutoCloseable {
                         pool.tables(),
                         new TableHoldGate(pool.tables(), pool.router(), objectStores.ofPool() != null),
                         scheduler)
-                : new OperatorProvisioning(operatorOrNull, pool.tables(), scheduler);
+                : new OperatorProvisioning(operatorOrNull, pool.tables(), pool::syncCatalogues, scheduler);
     }
 
     private AccessControl accessControl(OperatorConnection operatorOrNull, NodeDirectory directory) {

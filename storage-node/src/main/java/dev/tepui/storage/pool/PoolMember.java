@@ -14,6 +14,7 @@ import dev.tepui.storage.pool.capacity.Consumption;
 import dev.tepui.storage.pool.capacity.LocalTokenBuckets;
 import dev.tepui.storage.pool.capacity.TableCapacities;
 import dev.tepui.storage.pool.catalogue.Backups;
+import dev.tepui.storage.pool.catalogue.CatalogueSync;
 import dev.tepui.storage.pool.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.catalogue.VectorMemoryCheck;
@@ -172,6 +173,15 @@ public final class PoolMember implements AutoCloseable {
         capacityClient.registerHandlers(messages);
         loads.registerHandlers(messages);
         hotKeys.registerHandlers(messages);
+        catalogueSync().registerHandlers(messages);
+    }
+
+    private CatalogueSync catalogueSync() {
+        return new CatalogueSync(
+                tables,
+                () -> parts.placements().get().allMembers(),
+                parts.self(),
+                parts.consensus().messenger());
     }
 
     private Groups protectedGroups() {
@@ -295,6 +305,11 @@ public final class PoolMember implements AutoCloseable {
         return tables().latest()
                 .handle((latest, unavailable) -> (Void) null)
                 .acceptEither(parts.scheduler().after(CATALOGUE_WAIT_MILLIS), ended -> {});
+    }
+
+    /** Completes when the other members that respond have the latest catalogue. Never fails. */
+    public CompletionStage<Void> syncCatalogues() {
+        return catalogueSync().awaitOthers();
     }
 
     /** Returns the readiness of this node's replicas, and updates which local groups serve reads. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.operation;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.provisioning.Provisioning.NotAppliedException;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
@@ -38,6 +39,7 @@ public final class ApiErrorMapper {
                     case Groups.OverloadedException overloaded -> ApiError.throttling(ThrottlingErrors.OVERLOADED);
                     case Groups.UnavailableException ignored ->
                         ApiError.internalServerError("The service is temporarily unavailable; nothing was changed");
+                    case NotAppliedException late -> ApiError.outcomeUnknown(late.getMessage());
                     case Groups.OutcomeUnknownException ignored ->
                         ApiError.outcomeUnknown("The outcome of the request is unknown");
                     case RejectedException rejected -> of(rejected.kind(), rejected.getMessage());

@@ -259,7 +259,7 @@ public final class SharedSettingsSync {
                 "applying a settings change from another region table={} region={}",
                 table.name(),
                 latest.stamp().region());
-        return parts.provisioning().update(table, change, null).handle((changed, failure) -> {
+        return parts.provisioning().requestUpdate(table, change).handle((changed, failure) -> {
             if (failure == null) {
                 rejections.remove(table.id());
             } else {

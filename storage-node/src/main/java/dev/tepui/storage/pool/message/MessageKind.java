@@ -45,6 +45,8 @@ public enum MessageKind {
     PERMISSIONS(38),
     /** Reports permissions that the operator has just denied. From pool version 9. */
     REVOCATION(39),
+    /** Asks a member to respond when it has the latest catalogue. The sender proceeds without a response. */
+    CATALOGUE_SYNC(40),
     /** Asks a member how far it is with its shutdown. From pool version 10. */
     SHUTDOWN_POLL(64),
     /** Asks a voter for the digest of a range. From pool version 14. */

@@ -139,7 +139,7 @@ public interface Groups {
     }
 
     /** The write may or may not have been applied, and may still be applied later. */
-    final class OutcomeUnknownException extends OperationalException {
+    class OutcomeUnknownException extends OperationalException {
         /** Creates the exception; the message is for logs. */
         public OutcomeUnknownException(String message) {
             super(message);

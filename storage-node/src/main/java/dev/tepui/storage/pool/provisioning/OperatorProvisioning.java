@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.provisioning;
 
+import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
@@ -7,9 +8,7 @@ import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScaledUnits;
-import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -17,7 +16,8 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.catalogue.Tables;
 import dev.tepui.storage.pool.placement.Groups;
 import dev.tepui.storage.pool.provisioning.OperatorConnection.Response;
-import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timing;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RestoreSourceJson;
 import dev.tepui.storage.wire.json.TableChangeJson;
@@ -31,57 +31,84 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Creates, changes and deletes tables by asking the operator to write the corresponding Kubernetes resources. The
- * operator then reconciles them into the pool like any other resource. This class waits briefly until the catalogue
- * shows the result.
+ * operator then reconciles them into the pool like any other resource. A request succeeds only when the catalogue shows
+ * its result, and fails with {@link NotAppliedException} if that takes too long.
  */
 public final class OperatorProvisioning implements Provisioning {
     private static final String TABLES = "/tables";
     private static final long CALL_MILLIS = 5_000;
-    private static final long VISIBILITY_TIMEOUT_MILLIS = 2_000;
-    private static final long POLL_MILLIS = 25;
+
+    /** The whole request stays below the 20 seconds for which another region waits, and the AWS SDK for Java's 30. */
+    private static final long APPLY_MILLIS = 10_000;
+
+    private static final long BACKGROUND_APPLY_MILLIS = 2_000;
 
     private final OperatorConnection operator;
     private final Tables tables;
-    private final Scheduler scheduler;
+    private final Supplier<CompletionStage<Void>> otherMembers;
+    private final CatalogueProvisioning direct;
 
-    public OperatorProvisioning(OperatorConnection operator, Tables tables, Scheduler scheduler) {
+    /** {@code otherMembers} completes when the other members have the latest catalogue. */
+    public OperatorProvisioning(
+            OperatorConnection operator, Tables tables, Supplier<CompletionStage<Void>> otherMembers, Timing timer) {
         this.operator = operator;
         this.tables = tables;
-        this.scheduler = scheduler;
+        this.otherMembers = otherMembers;
+        this.direct = new CatalogueProvisioning(tables, timer);
     }
 
     @Override
     public CompletionStage<Table> create(TableDefinition definition, byte[] createTableJson, Attempt attemptOrNull) {
         String name = definition.name();
-        return tables.seenBy(attemptOrNull, name).thenCompose(present -> {
-            // A table may have been retained when its resource was deleted, and a new resource would adopt it.
-            if (present != null && present.status() != Table.Status.DELETING) {
-                throw new RejectedException(Kind.RESOURCE_IN_USE, "Table already exists: " + name);
-            }
-            checkQuota(Account.of(name));
-            return call(HttpMethod.POST, TABLES, Buffer.buffer(createTableJson), headers(name, null, attemptOrNull))
-                    .thenCompose(response -> {
-                        if (response.status() / 100 != 2) {
-                            throw rejection(response, "Table already exists: " + name);
-                        }
-                        // The catalogue assigns the table's number and ID.
-                        Table declared =
-                                new Table(0, null, definition.ofExisting(), Table.Status.CREATING, null, now());
-                        return awaitVisible(
-                                name, now -> now != null && now.status() != Table.Status.DELETING, declared);
-                    });
-        });
+        return seenByFirstAttempt(attemptOrNull, name)
+                .thenCompose(present -> {
+                    // A table may have been retained when its resource was deleted, and a new resource would adopt it.
+                    if (isLive(present)) {
+                        throw new RejectedException(Kind.RESOURCE_IN_USE, "Table already exists: " + name);
+                    }
+                    checkQuota(Account.of(name), name);
+                    return call(
+                            HttpMethod.POST,
+                            TABLES,
+                            Buffer.buffer(createTableJson),
+                            headers(name, null, attemptOrNull));
+                })
+                .thenCompose(response -> {
+                    if (response.status() / 100 != 2) {
+                        throw rejection(response, "Table already exists: " + name);
+                    }
+                    return awaitApplied(name, catalogue -> isLive(catalogue.get(name)), APPLY_MILLIS);
+                })
+                .thenCompose(catalogue -> onAllMembers(catalogue.get(name)));
     }
 
-    /** The operator also counts the resources whose tables do not exist yet. The catalogue decides in the end. */
-    private void checkQuota(Account account) {
+    /**
+     * A retry must not be rejected because of the table that its first attempt has requested. The catalogue remembers
+     * that a table was absent only for an attempt without a fence.
+     */
+    private CompletionStage<Table> seenByFirstAttempt(Attempt attemptOrNull, String name) {
+        Attempt unfenced = attemptOrNull == null ? null : new Attempt(attemptOrNull.request(), attemptOrNull.number());
+        return tables.raise(Attempt.fenceOf(attemptOrNull)).thenCompose(raised -> tables.seenBy(unfenced, name));
+    }
+
+    private static boolean isLive(Table tableOrNull) {
+        return tableOrNull != null && tableOrNull.status() != Table.Status.DELETING;
+    }
+
+    /**
+     * The operator also counts the resources whose tables do not exist yet. The catalogue decides in the end. A retry
+     * whose table exists needs no more room.
+     */
+    private void checkQuota(Account account, String name) {
         Catalogue catalogue = tables.current();
         catalogue
                 .tenants()
                 .find(account)
+                .filter(tenant -> !isLive(catalogue.get(name)))
                 .map(tenant ->
                         tenant.obstacleToCreation(catalogue.tablesOf(account).size()))
                 .ifPresent(obstacle -> {
@@ -112,41 +139,63 @@ public final class OperatorProvisioning implements Provisioning {
 
     @Override
     public CompletionStage<Table> update(Table table, TableChange change, Attempt attemptOrNull) {
+        return update(table, change, attemptOrNull, APPLY_MILLIS).thenCompose(this::onAllMembers);
+    }
+
+    @Override
+    public CompletionStage<?> requestUpdate(Table table, TableChange change) {
+        return update(table, change, null, BACKGROUND_APPLY_MILLIS)
+                .exceptionallyCompose(failure -> Stages.unwrap(failure) instanceof NotAppliedException
+                        ? CompletableFuture.completedFuture(table)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<Table> update(Table table, TableChange change, Attempt attemptOrNull, long waitMillis) {
         if (changesScaledUnitsAlone(table, change)) {
-            return new CatalogueProvisioning(tables, scheduler).update(table, change, attemptOrNull);
+            return direct.update(table, change, attemptOrNull);
         }
         // Otherwise the resource would permanently specify a change that the pool rejects.
         return tables.lackOfRoom(table, change).thenCompose(rejection -> {
             if (rejection != null) {
                 throw new RejectedException(rejection.kind(), rejection.message());
             }
-            return requestUpdate(table, change, attemptOrNull);
+            return updateResource(table, change, attemptOrNull, waitMillis);
         });
     }
 
-    private CompletionStage<Table> requestUpdate(Table table, TableChange change, Attempt attemptOrNull) {
+    private CompletionStage<Table> updateResource(
+            Table table, TableChange change, Attempt attemptOrNull, long waitMillis) {
         JsonText body = new JsonText();
         TableChangeJson.write(body, change, table.definition());
         String name = table.name();
         return call(HttpMethod.PATCH, pathOf(name), Buffer.buffer(body.toBytes()), headers(name, table, attemptOrNull))
                 .thenCompose(response -> {
                     if (hasNoResource(response)) {
-                        return new CatalogueProvisioning(tables, scheduler).update(table, change, attemptOrNull);
+                        return direct.update(table, change, attemptOrNull);
                     }
                     if (response.status() / 100 != 2) {
                         throw response.status() == 404
                                 ? notFound(name)
                                 : rejection(response, "The table cannot be changed: " + name);
                     }
-                    Table wanted = table.with(change.applyTo(table.definition()), now(), 0);
-                    return awaitVisible(name, now -> now == null || isAppliedTo(now.definition(), change), wanted);
-                })
-                .thenApply(now -> {
-                    if (now == null) {
-                        throw notFound(name);
-                    }
-                    return now;
+                    RequestedChange requested = new RequestedChange(table, change);
+                    return awaitApplied(name, requested::isDecidedIn, waitMillis)
+                            .thenCompose(catalogue -> setScaledUnits(requested, catalogue, attemptOrNull));
                 });
+    }
+
+    private CompletionStage<Table> setScaledUnits(
+            RequestedChange requested, Catalogue catalogue, Attempt attemptOrNull) {
+        Table table = requested.tableIn(catalogue);
+        if (table == null) {
+            throw notFound(requested.before().name());
+        }
+        Attempt fenced = Attempt.fencedBy(Attempt.fenceOf(attemptOrNull));
+        CompletionStage<Table> changed = CompletableFuture.completedFuture(table);
+        for (TableChange units : requested.scaledRemainder(table)) {
+            changed = changed.thenCompose(present -> direct.update(present, units, fenced));
+        }
+        return changed;
     }
 
     /**
@@ -155,50 +204,46 @@ public final class OperatorProvisioning implements Provisioning {
      */
     @Override
     public CompletionStage<Void> keepUnits(Table table, String indexOrNull, Fence fenceOrNull) {
-        long reads = ScaledUnits.provisionedUnits(
-                table.definition(), new ScalableDimension(table.name(), indexOrNull, Units.READ));
-        long writes = ScaledUnits.provisionedUnits(
-                table.definition(), new ScalableDimension(table.name(), indexOrNull, Units.WRITE));
-        return reads == 0
+        Throughput units = RequestedChange.unitsOf(table.definition(), indexOrNull);
+        return units.readUnits() == 0
                 ? CompletableFuture.completedFuture(null)
                 : update(
                                 table,
-                                TableChange.ofUnits(indexOrNull, new Throughput(reads, writes)),
-                                Attempt.fencedBy(fenceOrNull))
+                                TableChange.ofUnits(indexOrNull, units),
+                                Attempt.fencedBy(fenceOrNull),
+                                BACKGROUND_APPLY_MILLIS)
                         .handle((changed, rejection) -> null);
-    }
-
-    private long now() {
-        return scheduler.machine().epochMillis();
-    }
-
-    private static boolean isAppliedTo(TableDefinition definition, TableChange change) {
-        return change.applyTo(definition).equals(definition);
     }
 
     @Override
     public CompletionStage<Table> delete(Table table, Attempt attemptOrNull) {
         String name = table.name();
-        Predicate<Table> isGoing =
-                now -> now == null || !now.id().equals(table.id()) || now.status() == Table.Status.DELETING;
-        return tables.latest().thenCompose(catalogue -> {
-            // An earlier attempt deleted it, and the table that now has the name may be a different one.
-            if (isGoing.test(catalogue.get(name))) {
-                return CompletableFuture.completedFuture(table);
-            }
-            return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(name, table, attemptOrNull))
-                    .thenCompose(response -> {
-                        if (hasNoResource(response)) {
-                            return new CatalogueProvisioning(tables, scheduler).delete(table, attemptOrNull);
-                        }
-                        if (response.status() / 100 != 2) {
-                            throw response.status() == 404
-                                    ? notFound(name)
-                                    : rejection(response, "The table cannot be deleted: " + name);
-                        }
-                        return awaitVisible(name, isGoing, table).thenApply(ignored -> table);
-                    });
-        });
+        Predicate<Catalogue> isGoing = catalogue ->
+                !isLive(catalogue.get(name)) || !catalogue.get(name).id().equals(table.id());
+        return tables.latest()
+                .thenCompose(catalogue -> {
+                    // An earlier attempt deleted it, and the table that now has the name may be a different one.
+                    return isGoing.test(catalogue)
+                            ? CompletableFuture.completedFuture(table)
+                            : deleteResource(table, attemptOrNull, isGoing);
+                })
+                .thenCompose(this::onAllMembers);
+    }
+
+    private CompletionStage<Table> deleteResource(Table table, Attempt attemptOrNull, Predicate<Catalogue> isGoing) {
+        String name = table.name();
+        return call(HttpMethod.DELETE, pathOf(name), Buffer.buffer(), headers(name, table, attemptOrNull))
+                .thenCompose(response -> {
+                    if (hasNoResource(response)) {
+                        return direct.delete(table, attemptOrNull);
+                    }
+                    if (response.status() / 100 != 2) {
+                        throw response.status() == 404
+                                ? notFound(name)
+                                : rejection(response, "The table cannot be deleted: " + name);
+                    }
+                    return awaitApplied(name, isGoing, APPLY_MILLIS).thenApply(catalogue -> table);
+                });
     }
 
     /** A retained table has no resource that could specify the change. */
@@ -210,27 +255,22 @@ public final class OperatorProvisioning implements Provisioning {
         return TABLES + "/" + URLEncoder.encode(Account.localName(name), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Completes with the catalogue's table once {@code goal} holds. The operator has already recorded the desired
-     * state, so the client need not wait for a slow pool: after a timeout it gets {@code wanted} and polls for the
-     * status.
-     */
-    private CompletionStage<Table> awaitVisible(String name, Predicate<Table> goal, Table wanted) {
-        CompletableFuture<Table> result = new CompletableFuture<>();
-        await(name, goal, scheduler.nowMillis() + VISIBILITY_TIMEOUT_MILLIS, wanted, result);
-        return result;
+    /** The resource has been written, so no failure may report that nothing has changed. */
+    private CompletionStage<Catalogue> awaitApplied(String name, Predicate<Catalogue> goal, long waitMillis) {
+        return tables.latestWhen(goal, waitMillis).handle((catalogue, failure) -> {
+            if (failure != null) {
+                throw new Groups.OutcomeUnknownException(
+                        "cannot read the catalogue: " + FailureText.of(Stages.unwrap(failure)));
+            }
+            if (!goal.test(catalogue)) {
+                throw new NotAppliedException(Account.localName(name));
+            }
+            return catalogue;
+        });
     }
 
-    private void await(
-            String name, Predicate<Table> goal, long deadline, Table wanted, CompletableFuture<Table> result) {
-        Table table = tables.current().get(name);
-        if (goal.test(table)) {
-            result.complete(table);
-        } else if (scheduler.nowMillis() >= deadline) {
-            result.complete(wanted);
-        } else {
-            scheduler.schedule(() -> await(name, goal, deadline, wanted, result), POLL_MILLIS);
-        }
+    private CompletionStage<Table> onAllMembers(Table result) {
+        return otherMembers.get().thenApply(synced -> result);
     }
 
     private CompletionStage<Response> call(HttpMethod method, String path, Buffer body, MultiMap headers) {
@@ -241,10 +281,12 @@ public final class OperatorProvisioning implements Provisioning {
     private MultiMap headers(String name, Table tableOrNull, Attempt attemptOrNull) {
         MultiMap headers =
                 OperatorConnection.headers(Account.of(name), tables.current().tenants());
-        if (attemptOrNull != null) {
-            headers.add("Tepui-Attempt", attemptOrNull.request() + "/" + attemptOrNull.number());
-        }
         Fence fence = Attempt.fenceOf(attemptOrNull);
+        if (attemptOrNull != null) {
+            // The attempts of another region differ only in their fence.
+            long number = fence == null ? attemptOrNull.number() : fence.token();
+            headers.add("Tepui-Attempt", attemptOrNull.request() + "/" + number);
+        }
         if (fence != null) {
             headers.add("Tepui-Fence", fence.text());
         }

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.provisioning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
@@ -19,6 +20,7 @@ import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
 import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.provisioning.Provisioning.NotAppliedException;
 import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
 import dev.tepui.storage.simulation.MemoryTables;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -27,12 +29,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +76,7 @@ class OperatorProvisioningTest {
     private volatile String attempt;
     private volatile String fence;
     private Runnable effect = () -> {};
+    private volatile CompletableFuture<Void> otherMembers = CompletableFuture.completedFuture(null);
     private HttpServer operator;
     private OperatorConnection connection;
     private OperatorProvisioning provisioning;
@@ -97,7 +102,7 @@ class OperatorProvisioningTest {
     private OperatorProvisioning at(int port) {
         URI url = URI.create("http://127.0.0.1:" + port + "/provisioning/v1/namespaces/shop/pools/default");
         connection = new OperatorConnection(vertx, url, () -> "s3cret", null);
-        return new OperatorProvisioning(connection, tables, time);
+        return new OperatorProvisioning(connection, tables, () -> otherMembers, time);
     }
 
     @AfterEach
@@ -148,13 +153,44 @@ class OperatorProvisioningTest {
                 .endsWith(",\"RestoreFrom\":{\"TableName\":\"old-orders\",\"Time\":1764000000.000}}");
     }
 
-    /** The resource exists, so the pool will get the table, and the client polls its status anyway. */
     @Test
-    void shouldReturnBeforeTheCatalogueShowsARecordedTable() {
-        Table table = await(provisioning.create(ORDERS, new byte[0], null));
+    void shouldAcknowledgeNoRequestThatTheOperatorHasNotApplied() {
+        assertThat(failure(() -> await(provisioning.create(ORDERS, new byte[0], null))))
+                .isInstanceOf(NotAppliedException.class);
+        tables.declare(TAGGED, "uid");
+        Table table = tables.current().get("orders");
 
-        assertThat(table.status()).isEqualTo(Table.Status.CREATING);
-        assertThat(table.definition()).isEqualTo(ORDERS);
+        assertThat(failure(() -> await(provisioning.update(table, CHANGE, null))))
+                .isInstanceOf(NotAppliedException.class);
+        assertThat(ApiErrorMapper.toApiError(failure(() -> await(provisioning.delete(table, null))))
+                        .orElseThrow())
+                .hasMessageContaining("has not applied it to the table orders yet");
+    }
+
+    @Test
+    void shouldNotFailBackgroundWorkForAChangeThatTheOperatorHasAccepted() {
+        tables.declare(TAGGED, "uid");
+        Table table = tables.current().get("orders");
+
+        await(provisioning.requestUpdate(table, CHANGE));
+
+        status = 409;
+        assertThat(failure(() -> await(provisioning.requestUpdate(table, CHANGE))))
+                .isInstanceOf(RejectedException.class);
+    }
+
+    @Test
+    void shouldAcknowledgeAChangeOnlyWhenTheOtherMembersHaveIt() {
+        tables.declare(TAGGED, "uid");
+        effect = () -> tables.change("orders", CHANGE);
+        otherMembers = new CompletableFuture<>();
+
+        CompletionStage<Table> update = provisioning.update(tables.current().get("orders"), CHANGE, null);
+
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> otherMembers.getNumberOfDependents() > 0);
+        assertThat(update).isNotDone();
+        otherMembers.complete(null);
+        assertThat(await(update).definition()).isEqualTo(CHANGE.applyTo(TAGGED));
     }
 
     @Test
@@ -172,8 +208,11 @@ class OperatorProvisioningTest {
         tables.declare(TAGGED, "uid");
         Table table = tables.current().get("orders");
 
+        effect = () -> tables.change("orders", CHANGE);
         await(provisioning.update(table, CHANGE, Attempt.fencedBy(Fence.of("update", 3))));
         assertThat(fence).isEqualTo(Fence.of("update", 3).text());
+        assertThat(attempt).endsWith("/3");
+        effect = () -> tables.remove("orders");
         await(provisioning.delete(table, Attempt.fencedBy(Fence.of("delete", 1))));
         assertThat(fence).isEqualTo(Fence.of("delete", 1).text());
     }
@@ -258,8 +297,10 @@ class OperatorProvisioningTest {
 
         assertThat(changed.definition().provisionedThroughput()).isEqualTo(new Throughput(5, 8));
         assertThat(seen).as("what the operator was asked").isEmpty();
-        await(provisioning.update(changed, TableChange.ofUnits(null, new Throughput(6, 7)), null));
+        effect = () -> tables.change("orders", TableChange.ofUnits(null, new Throughput(6, 8)));
+        changed = await(provisioning.update(changed, TableChange.ofUnits(null, new Throughput(6, 9)), null));
         assertThat(seen).as("reads are not scaled").startsWith("PATCH");
+        assertThat(changed.definition().provisionedThroughput()).isEqualTo(new Throughput(6, 9));
     }
 
     /** Otherwise the units would revert to their initial values as soon as autoscaling ends. */
