@@ -1,26 +1,26 @@
 package dev.tepui.cli.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.storage.node.standalone.DeclaredTable.RejectedException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/** Converts the table definitions of AWS's own tools to the members of a CreateTable request. Pure. */
+/** The table definitions of AWS's own tools, and the conversion of those of the AWS CLI. Pure. */
 final class AwsDefinitions {
     static final String SIMPLE_TABLE = "AWS::Serverless::SimpleTable";
+    static final String GLOBAL_TABLE = "AWS::DynamoDB::GlobalTable";
 
     /** The resource types of CloudFormation and SAM that define a table. */
-    static final Set<String> TYPES = Set.of("AWS::DynamoDB::Table", "AWS::DynamoDB::GlobalTable", SIMPLE_TABLE);
+    static final Set<String> TYPES = Set.of("AWS::DynamoDB::Table", GLOBAL_TABLE, SIMPLE_TABLE);
 
-    /** Without these members, the table would behave differently. */
-    private static final List<String> NEEDED = List.of(
+    static final String ON_DEMAND = "PAY_PER_REQUEST";
+
+    /** The members of a request without which the table would behave differently. */
+    static final List<String> NEEDED = List.of(
             "TableName",
             "AttributeDefinitions",
             "KeySchema",
@@ -32,184 +32,87 @@ final class AwsDefinitions {
             "StreamSpecification",
             "TimeToLiveSpecification");
 
-    /** These members are omitted if a template computes them. */
-    private static final List<String> OPTIONAL =
-            CreateTableShape.withSimpleMembers("OnDemandThroughput", "PointInTimeRecoverySpecification", "Tags");
+    /** The other members that the server applies. They are omitted if a template computes them. */
+    static final List<String> OPTIONAL = CreateTableShape.withSimpleMembers(
+            "OnDemandThroughput", "WarmThroughput", "PointInTimeRecoverySpecification", "SSESpecification", "Tags");
 
-    /** Members of a description or a template that only report a state, or have no effect on this server. */
-    private static final List<String> UNUSED = List.of(
-            "IndexArn",
-            "IndexStatus",
-            "IndexSizeBytes",
-            "ItemCount",
+    /** The members of CreateTable that need another region. */
+    private static final List<String> REGIONAL = List.of("GlobalTableSourceArn", "GlobalTableSettingsReplicationMode");
+
+    /** The members of a description, at any depth, that only report a state. */
+    private static final List<String> STATE = List.of(
+            "ArchivalSummary",
             "Backfilling",
-            "LastIncreaseDateTime",
+            "CreationDateTime",
+            "GlobalTableVersion",
+            "IndexArn",
+            "IndexSizeBytes",
+            "IndexStatus",
+            "ItemCount",
             "LastDecreaseDateTime",
+            "LastIncreaseDateTime",
+            "LatestStreamArn",
+            "LatestStreamLabel",
             "NumberOfDecreasesToday",
-            "WarmThroughput",
-            "ResourcePolicy",
-            "ContributorInsightsSpecification",
-            "WriteProvisionedThroughputSettings",
-            "WriteOnDemandThroughputSettings");
-
-    /** The other properties of the resource types. Source: the references of CloudFormation and SAM. */
-    private static final Set<String> OTHER_PROPERTIES = Set.of(
-            "GlobalTableSourceArn",
-            "GlobalTableWitnesses",
-            "ImportSourceSpecification",
-            "KinesisStreamSpecification",
-            "MultiRegionConsistency",
-            "PrimaryKey",
-            "ReadOnDemandThroughputSettings",
-            "ReadProvisionedThroughputSettings",
-            "Replicas",
-            "SSESpecification");
-
-    private static final String ON_DEMAND = "PAY_PER_REQUEST";
+            "RestoreSummary",
+            "Status",
+            "TableArn",
+            "TableId",
+            "TableSizeBytes",
+            "TableStatus");
 
     private AwsDefinitions() {}
 
-    /** Converts the input of {@code create-table}, or the table in the output of {@code describe-table}. */
-    static ObjectNode ofApi(ObjectNode table) {
+    /**
+     * Converts the input of {@code create-table}, or the table in the output of {@code describe-table}, to the members
+     * of a CreateTable request. Like the AWS CLI, rejects an unknown member of the input.
+     */
+    static ObjectNode ofApi(String source, ObjectNode table, boolean isDescription, Consumer<String> notices) {
         ObjectNode request = table.deepCopy();
-        if (table.path("BillingModeSummary").has("BillingMode")) {
-            request.set("BillingMode", table.at("/BillingModeSummary/BillingMode"));
+        if (isDescription) {
+            convertDescription(request);
         }
-        request.retain(Stream.concat(NEEDED.stream(), OPTIONAL.stream()).toList());
-        JsonNode sse = table.has("SSEDescription") ? table.get("SSEDescription") : table.path("SSESpecification");
-        if (sse.path("Enabled").asBoolean() || sse.path("SSEEnabled").asBoolean() || sse.has("KMSMasterKeyArn")) {
-            JsonNode key = sse.has("KMSMasterKeyArn") ? sse.get("KMSMasterKeyArn") : sse.path("KMSMasterKeyId");
-            // The text of a computed key is null.
-            request.putObject("SSESpecification").put("Enabled", true).put("KMSMasterKeyId", key.textValue());
+        for (String name : unknownMembers(request, "ResourcePolicy")) {
+            if (!isDescription && !REGIONAL.contains(name)) {
+                throw new RejectedException(source, "unknown field " + name);
+            }
+            notices.accept(source + ": " + name + ": ignored, because the server does not support it.");
+            request.remove(name);
         }
         request.putIfAbsent("BillingMode", request.textNode("PROVISIONED"));
-        removeUnused(request, request.get("BillingMode").asText().equals(ON_DEMAND));
         return request;
     }
 
-    /**
-     * Converts a resource of a template, whose type is one of {@link #TYPES}.
-     *
-     * @param notices receives a message for each computed property that is ignored
-     */
-    static ObjectNode ofTemplate(
-            String source, String logicalId, JsonNode resource, TemplateDefaults defaults, Consumer<String> notices) {
-        ObjectNode properties = resource.get("Properties") instanceof ObjectNode given
-                ? given.deepCopy()
-                : JsonNodeFactory.instance.objectNode();
-        requireResolved(source, "Properties", properties);
-        properties
-                .propertyStream()
+    /** The members that are not needed, optional or the given one. */
+    static List<String> unknownMembers(ObjectNode request, String other) {
+        return request.propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(name ->
-                        Stream.of(NEEDED, OPTIONAL, UNUSED, OTHER_PROPERTIES).noneMatch(known -> known.contains(name)))
-                .forEach(name -> notices.accept(source + ": " + name
-                        + ": ignored, because a table has no such property. CloudFormation would" + " reject it."));
-        requireResolved(source, "TableName", properties.path("TableName"));
-        if (functionIn(properties.path("TableName")).isPresent()) {
-            notices.accept(source + ": TableName is computed, so the table is named " + logicalId + ".");
-            properties.remove("TableName");
-        }
-        properties.putIfAbsent("TableName", properties.textNode(logicalId));
-        Stream.concat(NEEDED.stream(), Stream.of("PrimaryKey"))
-                .filter(properties::has)
-                .forEach(name -> properties.set(name, defaults.evaluate(properties.get(name))));
-        properties.removeNulls();
-        String type = resource.path("Type").asText();
-        if (type.equals(SIMPLE_TABLE)) {
-            expandSimpleTable(source, properties);
-        } else if (type.endsWith("GlobalTable")) {
-            // A provisioned global table has only autoscaling settings, which differ between regions.
-            properties.put("BillingMode", ON_DEMAND);
-        }
-        ObjectNode request = ofApi(properties);
-        NEEDED.forEach(name -> requireLiteral(source, name, request.path(name)));
-        for (String name : OPTIONAL) {
-            functionIn(request.path(name)).ifPresent(function -> {
-                notices.accept(source + ": " + name + ": ignored, because it uses " + function + ".");
-                request.remove(name);
-            });
-        }
-        if (request.get("StreamSpecification") instanceof ObjectNode stream) {
-            stream.put("StreamEnabled", true);
-        }
-        parseQuotedValues(request);
-        return request;
+                .filter(name -> !NEEDED.contains(name) && !OPTIONAL.contains(name) && !name.equals(other))
+                .toList();
     }
 
-    private static void expandSimpleTable(String source, ObjectNode properties) {
-        JsonNode key = properties.path("PrimaryKey");
-        requireLiteral(source, "PrimaryKey", key);
-        String name = key.path("Name").asText("id");
-        String type = key.path("Type").asText("String");
-        properties
-                .putArray("AttributeDefinitions")
-                .addObject()
-                .put("AttributeName", name)
-                .put(
-                        "AttributeType",
-                        Map.of("String", "S", "Number", "N", "Binary", "B").getOrDefault(type, type));
-        properties.putArray("KeySchema").addObject().put("AttributeName", name).put("KeyType", "HASH");
-        properties.put("BillingMode", properties.has("ProvisionedThroughput") ? "PROVISIONED" : ON_DEMAND);
-        if (properties.get("Tags") instanceof ObjectNode tags) {
-            var list = properties.putArray("Tags");
-            tags.forEachEntry((tag, value) -> list.addObject().put("Key", tag).set("Value", value));
+    private static void convertDescription(ObjectNode table) {
+        for (String name : List.of("BillingMode", "TableClass")) {
+            if (table.remove(name + "Summary") instanceof ObjectNode summary && summary.has(name)) {
+                table.set(name, summary.get(name));
+            }
         }
-    }
-
-    /** Rejects a value that is a variable of the Serverless Framework. */
-    static void requireResolved(String source, String name, JsonNode value) {
-        if (value.has(ServerlessVariables.UNRESOLVED)) {
-            requireLiteral(source, name, value);
+        if (table.remove("SSEDescription") instanceof ObjectNode encryption && encryption.has("KMSMasterKeyArn")) {
+            table.putObject("SSESpecification")
+                    .put("Enabled", true)
+                    .set("KMSMasterKeyId", encryption.get("KMSMasterKeyArn"));
         }
-    }
-
-    private static void requireLiteral(String source, String name, JsonNode value) {
-        functionIn(value).ifPresent(function -> {
-            throw new RejectedException(
-                    source, name + " uses " + function + ", which the server cannot evaluate. Replace it with a value");
-        });
-    }
-
-    private static Optional<String> functionIn(JsonNode value) {
-        return value.propertyStream()
-                .map(Map.Entry::getKey)
-                .filter(name -> name.equals("Ref") || name.startsWith("Fn::"))
-                .map(name -> name.equals(ServerlessVariables.UNRESOLVED)
-                        ? "the variable " + value.get(name).asText()
-                        : "the intrinsic function " + name)
-                .findFirst()
-                .or(() -> value.valueStream()
-                        .flatMap(element -> functionIn(element).stream())
-                        .findFirst());
+        removeState(table, table.path("BillingMode").asText().equals(ON_DEMAND));
     }
 
     /** The description of an on-demand table has zero provisioned units. */
-    private static void removeUnused(JsonNode value, boolean isOnDemand) {
+    private static void removeState(JsonNode value, boolean isOnDemand) {
         if (value instanceof ObjectNode members) {
-            members.remove(UNUSED);
+            members.remove(STATE);
             if (isOnDemand) {
                 members.remove("ProvisionedThroughput");
             }
         }
-        value.forEach(element -> removeUnused(element, isOnDemand));
-    }
-
-    /** CloudFormation accepts numbers and booleans in quotes, the booleans of YAML 1.1, and tag values without them. */
-    private static void parseQuotedValues(JsonNode value) {
-        if (value instanceof ObjectNode members) {
-            for (Map.Entry<String, JsonNode> member : List.copyOf(members.properties())) {
-                String name = member.getKey();
-                String text = member.getValue().asText();
-                if (name.matches(".*(Units|Days)") && text.matches("\\d{1,18}")) {
-                    members.put(name, Long.parseLong(text));
-                } else if (name.endsWith("Enabled") && text.matches("(?i)true|yes|on|false|no|off")) {
-                    members.put(name, text.matches("(?i)true|yes|on"));
-                } else if (name.equals("Value")) {
-                    members.put(name, text);
-                }
-            }
-        }
-        value.forEach(AwsDefinitions::parseQuotedValues);
+        value.forEach(element -> removeState(element, isOnDemand));
     }
 }

@@ -141,7 +141,7 @@ public final class ServeCommand implements Callable<Integer> {
         return manifests.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
                 : CompletableFuture.supplyAsync(
-                        () -> new TableManifests(ServerProcess::report).read(manifests),
+                        () -> new TableManifests(region, ServerProcess::report).read(manifests),
                         task -> Thread.ofPlatform().daemon().name("manifests").start(task));
     }
 }

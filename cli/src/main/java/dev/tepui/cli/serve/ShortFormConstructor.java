@@ -1,28 +1,32 @@
 package dev.tepui.cli.serve;
 
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.constructor.StandardConstructor;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Reads the short form of a CloudFormation function, such as {@code !Sub}, as its long form. */
+/**
+ * Reads the short form of a CloudFormation function, such as {@code !Sub}, as its long form. An unknown function is an
+ * error only where a table needs its value.
+ */
 final class ShortFormConstructor extends StandardConstructor {
-    private static final String FUNCTIONS = "And Base64 Cidr Equals FindInMap ForEach GetAZs GetAtt If ImportValue Join"
-            + " Length Not Or Select Split Sub ToJsonString Transform";
-
     ShortFormConstructor(LoadSettings settings) {
         super(settings);
-        Stream.of("Ref", "Condition").forEach(name -> add(name, name));
-        Stream.of(FUNCTIONS.split(" ")).forEach(name -> add(name, "Fn::" + name));
     }
 
-    private void add(String tag, String longForm) {
-        tagConstructors.put(new Tag("!" + tag), node -> Map.of(longForm, argument(node)));
+    @Override
+    protected Optional<ConstructNode> findConstructorFor(Node tagged) {
+        String tag = tagged.getTag().getValue();
+        if (!tag.startsWith("!")) {
+            return super.findConstructorFor(tagged);
+        }
+        String longForm = (tag.equals("!Ref") || tag.equals("!Condition") ? "" : "Fn::") + tag.substring(1);
+        return Optional.of(node -> Map.of(longForm, argument(node)));
     }
 
     private Object argument(Node node) {

@@ -1,7 +1,6 @@
 package dev.tepui.cli.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.SseSpecification;
@@ -13,14 +12,12 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the table definitions of {@code --apply}, and translates them as the operator does. Single use. */
@@ -35,12 +32,14 @@ final class TableManifests {
     /** The owner of all declared tables, in the place of a resource's UID. */
     private static final String OWNER = "tepui-serve";
 
+    private final String region;
     private final Consumer<String> notices;
     private final TableSpecParser parser = new TableSpecParser();
     private final Map<String, DeclaredTable> tables = new LinkedHashMap<>();
 
     /** {@code notices} receives a message for each resource or field that is ignored. */
-    TableManifests(Consumer<String> notices) {
+    TableManifests(String region, Consumer<String> notices) {
+        this.region = region;
         this.notices = notices;
     }
 
@@ -90,17 +89,21 @@ final class TableManifests {
         if (!(document instanceof Map<?, ?> members) || members.containsKey("kind")) {
             readResource(file, document);
         } else if (members.get("Resources") instanceof Map<?, ?> resources) {
-            TemplateDefaults defaults = new TemplateDefaults(sections(file, members));
+            TemplateDefaults defaults = new TemplateDefaults(
+                    name -> parser.checkedJson(file + ": " + name, members.get(name)), region);
             resources.forEach((id, resource) -> {
                 if (resource instanceof Map<?, ?> fields
                         && fields.get("Type") instanceof String type
                         && AwsDefinitions.TYPES.contains(type)) {
-                    readTemplateTable(
-                            file, String.valueOf(id), parser.checkedJson(file + ": " + id, resource), defaults);
+                    String source = file + ": " + id;
+                    readTemplateTable(source, String.valueOf(id), parser.checkedJson(source, resource), defaults);
                 }
             });
         } else if (members.containsKey("service")) {
-            readServerless(file, sections(file, members));
+            ServerlessService service = new ServerlessService(file, members, parser, notices);
+            TemplateDefaults defaults = new TemplateDefaults(service::section, region);
+            service.tables()
+                    .forEach(table -> readTemplateTable(table.source(), table.logicalId(), table.resource(), defaults));
         } else if (members.get("DataModel") instanceof List<?> model) {
             for (JsonNode table : parser.checkedJson(file.toString(), model)) {
                 String source = file + ": " + table.path("TableName").asText();
@@ -110,63 +113,32 @@ final class TableManifests {
                         WorkbenchModel.items(table));
             }
         } else {
-            Object table = Stream.of(members.get("Table"), members.get("TableDescription"), members)
-                    .filter(Map.class::isInstance)
-                    .findFirst()
-                    .orElseThrow();
-            if (!((Map<?, ?>) table).containsKey("TableName")) {
-                throw new RejectedException(
-                        file.toString(),
-                        "a document is not a table definition: it has no kind, TableName, Resources, service or"
-                                + " DataModel");
-            }
-            String source = file.toString();
-            declare(
+            readApiTable(file.toString(), members);
+        }
+    }
+
+    private void readApiTable(String source, Map<?, ?> document) {
+        Map<?, ?> table = Stream.of(document.get("Table"), document.get("TableDescription"), document)
+                .filter(Map.class::isInstance)
+                .map(Map.class::cast)
+                .findFirst()
+                .orElseThrow();
+        if (!table.containsKey("TableName")) {
+            throw new RejectedException(
                     source,
-                    parser.parseRequest(source, AwsDefinitions.ofApi((ObjectNode) parser.checkedJson(source, table))),
-                    List.of());
+                    "a document is not a table definition: it has no kind, TableName, Resources, service or DataModel");
         }
+        boolean isDescription = !document.containsKey("TableName")
+                || table.containsKey("TableStatus")
+                || table.containsKey("TableArn");
+        ObjectNode members = (ObjectNode) parser.checkedJson(source, table);
+        declare(
+                source,
+                parser.parseRequest(source, AwsDefinitions.ofApi(source, members, isDescription, notices)),
+                List.of());
     }
 
-    /** Converts only the top-level members that a table refers to. */
-    private Function<String, JsonNode> sections(Path file, Map<?, ?> document) {
-        Map<String, JsonNode> converted = new HashMap<>();
-        return name ->
-                converted.computeIfAbsent(name, absent -> parser.checkedJson(file + ": " + name, document.get(name)));
-    }
-
-    private void readServerless(Path file, Function<String, JsonNode> sections) {
-        JsonNode resources =
-                new ServerlessVariables(sections, name -> included(file, name)).resolve(sections.apply("resources"));
-        for (JsonNode template : resources.isArray() ? resources : List.of(resources)) {
-            AwsDefinitions.requireResolved(file.toString(), "resources", template);
-            AwsDefinitions.requireResolved(file.toString(), "Resources", template.path("Resources"));
-            template.path("Resources").forEachEntry((id, resource) -> {
-                AwsDefinitions.requireResolved(file.toString(), id, resource);
-                if (AwsDefinitions.TYPES.contains(resource.path("Type").asText())) {
-                    readTemplateTable(file, id, resource, new TemplateDefaults(template::path));
-                }
-            });
-        }
-    }
-
-    /** The content of a file that a {@code serverless.yml} refers to; missing unless it is YAML or JSON and exists. */
-    private JsonNode included(Path serverless, String name) {
-        Path file = serverless.resolveSibling(name);
-        if (!name.matches(".*\\.(yaml|yml|json)") || !Files.isRegularFile(file)) {
-            return MissingNode.getInstance();
-        }
-        try {
-            return parser.checkedJson(
-                    file.toString(),
-                    DefinitionFile.read(file).stream().findFirst().orElse(null));
-        } catch (IOException e) {
-            throw new RejectedException(file.toString(), "cannot read the file: " + FailureText.of(e));
-        }
-    }
-
-    private void readTemplateTable(Path file, String logicalId, JsonNode resource, TemplateDefaults defaults) {
-        String source = file + ": " + logicalId;
+    private void readTemplateTable(String source, String logicalId, JsonNode resource, TemplateDefaults defaults) {
         if (resource.path("Condition").isTextual()) {
             String name = resource.get("Condition").asText();
             JsonNode holds = defaults.condition(name);
@@ -179,7 +151,7 @@ final class TableManifests {
                         + " parameters, so the table is created.");
             }
         }
-        ObjectNode request = AwsDefinitions.ofTemplate(source, logicalId, resource, defaults, notices);
+        ObjectNode request = new TemplateTable(source, defaults, notices).request(logicalId, resource);
         declare(source, parser.parseRequest(source, request), List.of());
     }
 

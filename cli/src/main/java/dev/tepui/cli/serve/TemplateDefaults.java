@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the functions of a CloudFormation template that depend only on the defaults of its parameters. Single use.
+ * Evaluates the functions of a CloudFormation template that depend only on the region and on the defaults of its
+ * parameters. Single use.
  */
 final class TemplateDefaults {
     /** CloudFormation's limit, which also bounds the recursion. */
@@ -24,11 +25,24 @@ final class TemplateDefaults {
     private static final JsonNode UNKNOWN = NODES.missingNode();
 
     private final Function<String, JsonNode> sections;
+    private final String region;
     private final Map<String, JsonNode> conditions = new HashMap<>();
 
-    /** {@code sections} returns a top-level member of the template. */
-    TemplateDefaults(Function<String, JsonNode> sections) {
-        this.sections = sections;
+    /** {@code sections} returns a top-level member of the template, and is called once for each that is needed. */
+    TemplateDefaults(Function<String, JsonNode> sections, String region) {
+        Map<String, JsonNode> known = new HashMap<>();
+        this.sections = name -> known.computeIfAbsent(name, sections);
+        this.region = region;
+    }
+
+    /** The server's region. */
+    String region() {
+        return region;
+    }
+
+    /** The properties that a SAM template specifies for all its simple tables. */
+    JsonNode globalsOfSimpleTables() {
+        return evaluate(sections.apply("Globals").path("SimpleTable"));
     }
 
     /** Keeps the functions that it cannot evaluate. {@code AWS::NoValue} becomes a null node, or is removed. */
@@ -86,6 +100,9 @@ final class TemplateDefaults {
     private JsonNode parameter(String name) {
         if (name.equals("AWS::NoValue")) {
             return NODES.nullNode();
+        }
+        if (name.equals("AWS::Region")) {
+            return NODES.textNode(region);
         }
         JsonNode parameter = sections.apply("Parameters").path(name);
         JsonNode value = parameter.path("Default");

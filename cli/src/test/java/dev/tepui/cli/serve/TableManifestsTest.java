@@ -138,6 +138,24 @@ class TableManifestsTest {
     }
 
     @Test
+    void shouldRejectAnUnknownMemberOfCreateTableButNotOfADescription() throws IOException {
+        String table = """
+                {"TableName": "Orders", "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+                 "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}], %s}""";
+
+        assertThatThrownBy(() -> read(table.formatted("\"StreamSpecifications\": {}")))
+                .hasMessageEndingWith("tables.yaml: unknown field StreamSpecifications");
+        assertThat(read(table.formatted("""
+                                "TableStatus": "ACTIVE", "Replicas": [{"RegionName": "eu-west-1"}],
+                                "TableClassSummary": {"TableClass": "STANDARD_INFREQUENT_ACCESS"},
+                                "WarmThroughput": {"ReadUnitsPerSecond": 15000, "Status": "ACTIVE"}"""))
+                        .getFirst()
+                        .json())
+                .contains("STANDARD_INFREQUENT_ACCESS", "15000");
+        assertThat(notices).singleElement().asString().contains("Replicas: ignored");
+    }
+
+    @Test
     void shouldReadTheTablesOfATemplate() throws IOException {
         List<DeclaredTable> tables = read(TEMPLATE);
 
@@ -147,8 +165,9 @@ class TableManifestsTest {
                 .doesNotContain("stage");
         assertThat(tables.getLast().json()).contains("\"TableName\":\"Sessions\"", "\"N\"", "PAY_PER_REQUEST", "shop");
         assertThat(notices)
-                .hasSize(3)
+                .hasSize(4)
                 .anyMatch(notice -> notice.contains("named Orders"))
+                .anyMatch(notice -> notice.contains("SSESpecification.KMSMasterKeyId: ignored"))
                 .anyMatch(notice -> notice.contains("encrypts nothing"));
     }
 
@@ -176,7 +195,7 @@ class TableManifestsTest {
             })
     void shouldUseTheDefaultsOfParameters(String value) throws IOException {
         assertThat(read(DEFAULTS + TEMPLATE.replace("\"5\"", value)).getFirst().json())
-                .contains("\"ReadCapacityUnits\":7", "\"TableName\":\"Orders\"");
+                .contains("\"ReadCapacityUnits\":7", "\"TableName\":\"dev-orders\"");
     }
 
     @ParameterizedTest
@@ -231,7 +250,7 @@ class TableManifestsTest {
                             + "\": {\"Type\": \"AWS::Serverless::SimpleTable\"}}}");
         }
 
-        assertThat(new TableManifests(notices::add).read(List.of(directory))).hasSize(2);
+        assertThat(new TableManifests("us-east-1", notices::add).read(List.of(directory))).hasSize(2);
     }
 
     @Test
@@ -241,7 +260,7 @@ class TableManifestsTest {
 
     @Test
     void shouldRejectAMissingPath() {
-        assertThatThrownBy(() -> new TableManifests(notices::add).read(List.of(directory.resolve("absent"))))
+        assertThatThrownBy(() -> new TableManifests("us-east-1", notices::add).read(List.of(directory.resolve("absent"))))
                 .hasMessageEndingWith("absent: no such file or directory");
     }
 
@@ -368,6 +387,6 @@ class TableManifestsTest {
     private List<DeclaredTable> read(String yaml) throws IOException {
         Files.writeString(directory.resolve("tables.yaml"), yaml);
         Files.writeString(directory.resolve("README.md"), "Not a manifest");
-        return new TableManifests(notices::add).read(List.of(directory));
+        return new TableManifests("us-east-1", notices::add).read(List.of(directory));
     }
 }
