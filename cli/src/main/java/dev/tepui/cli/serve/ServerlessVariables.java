@@ -194,8 +194,8 @@ final class ServerlessVariables {
     private Object valueAt(String address) {
         Matcher file = FILE.matcher(address);
         if (file.matches()) {
-            Object content =
-                    files.computeIfAbsent(serviceFile.resolveSibling(file.group(1)).normalize(), this::include);
+            Object content = files.computeIfAbsent(
+                    serviceFile.resolveSibling(file.group(1)).normalize(), this::include);
             Object root = content instanceof String text ? resolve(text) : content;
             return file.group(2) == null ? root : at(root, file.group(2));
         }

@@ -89,8 +89,8 @@ final class TableManifests {
         if (!(document instanceof Map<?, ?> members) || members.containsKey("kind")) {
             readResource(file, document);
         } else if (members.get("Resources") instanceof Map<?, ?> resources) {
-            TemplateDefaults defaults = new TemplateDefaults(
-                    name -> parser.checkedJson(file + ": " + name, members.get(name)), region);
+            TemplateDefaults defaults =
+                    new TemplateDefaults(name -> parser.checkedJson(file + ": " + name, members.get(name)), region);
             resources.forEach((id, resource) -> {
                 if (resource instanceof Map<?, ?> fields
                         && fields.get("Type") instanceof String type
@@ -128,9 +128,8 @@ final class TableManifests {
                     source,
                     "a document is not a table definition: it has no kind, TableName, Resources, service or DataModel");
         }
-        boolean isDescription = !document.containsKey("TableName")
-                || table.containsKey("TableStatus")
-                || table.containsKey("TableArn");
+        boolean isDescription =
+                !document.containsKey("TableName") || table.containsKey("TableStatus") || table.containsKey("TableArn");
         ObjectNode members = (ObjectNode) parser.checkedJson(source, table);
         declare(
                 source,

@@ -184,8 +184,7 @@ record TemplateTable(String source, TemplateDefaults defaults, Consumer<String> 
     }
 
     private void ignoreIfComputed(ObjectNode holder, String path, String name) {
-        functionIn(holder.path(name))
-                .ifPresent(function -> ignore(holder, path, name, "it uses " + function));
+        functionIn(holder.path(name)).ifPresent(function -> ignore(holder, path, name, "it uses " + function));
     }
 
     private void ignoreOthers(JsonNode value, String path, String... known) {

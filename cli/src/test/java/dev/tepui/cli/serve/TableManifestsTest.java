@@ -145,13 +145,13 @@ class TableManifestsTest {
 
         assertThatThrownBy(() -> read(table.formatted("\"StreamSpecifications\": {}")))
                 .hasMessageEndingWith("tables.yaml: unknown field StreamSpecifications");
-        assertThat(read(table.formatted("""
-                                "TableStatus": "ACTIVE", "Replicas": [{"RegionName": "eu-west-1"}],
-                                "TableClassSummary": {"TableClass": "STANDARD_INFREQUENT_ACCESS"},
-                                "WarmThroughput": {"ReadUnitsPerSecond": 15000, "Status": "ACTIVE"}"""))
-                        .getFirst()
-                        .json())
-                .contains("STANDARD_INFREQUENT_ACCESS", "15000");
+        String described = """
+                "TableStatus": "ACTIVE", "Replicas": [{"RegionName": "eu-west-1"}],
+                "TableClassSummary": {"TableClass": "STANDARD_INFREQUENT_ACCESS"},
+                "WarmThroughput": {"ReadUnitsPerSecond": 15000, "Status": "ACTIVE"}
+                """;
+        String json = read(table.formatted(described)).getFirst().json();
+        assertThat(json).contains("STANDARD_INFREQUENT_ACCESS", "15000");
         assertThat(notices).singleElement().asString().contains("Replicas: ignored");
     }
 
@@ -250,7 +250,8 @@ class TableManifestsTest {
                             + "\": {\"Type\": \"AWS::Serverless::SimpleTable\"}}}");
         }
 
-        assertThat(new TableManifests("us-east-1", notices::add).read(List.of(directory))).hasSize(2);
+        assertThat(new TableManifests("us-east-1", notices::add).read(List.of(directory)))
+                .hasSize(2);
     }
 
     @Test
@@ -260,7 +261,8 @@ class TableManifestsTest {
 
     @Test
     void shouldRejectAMissingPath() {
-        assertThatThrownBy(() -> new TableManifests("us-east-1", notices::add).read(List.of(directory.resolve("absent"))))
+        assertThatThrownBy(
+                        () -> new TableManifests("us-east-1", notices::add).read(List.of(directory.resolve("absent"))))
                 .hasMessageEndingWith("absent: no such file or directory");
     }
 

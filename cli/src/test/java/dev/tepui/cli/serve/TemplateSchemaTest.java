@@ -70,8 +70,8 @@ class TemplateSchemaTest {
     }
 
     private static Outcome read(JsonNode resource) throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("template.json"), "{\"Resources\": {\"Table\": " + resource + "}}");
+        Path file =
+                Files.writeString(directory.resolve("template.json"), "{\"Resources\": {\"Table\": " + resource + "}}");
         List<String> notices = new ArrayList<>();
         try {
             return new Outcome(new TableManifests("us-east-1", notices::add).read(List.of(file)), notices, null);

@@ -49,15 +49,16 @@ class TemplatesTest {
 
     @Test
     void shouldApplyTheDefaultsOfParametersToEveryProperty() throws IOException {
-        DeclaredTable table = read("""
-                        Parameters:
-                          Name: {Type: String, Default: invoices}
-                          Encrypt: {Type: String, Default: 'true'}
-                        Resources:
-                        """ + table("Orders", """
-                                TableName: {Ref: Name}, SSESpecification: {SSEEnabled: {Ref: Encrypt}}, \
-                                DeletionProtectionEnabled: !Ref Encrypt, Tags: [{Key: name, Value: !Ref Name}]"""))
-                .getFirst();
+        String parameters = """
+                Parameters:
+                  Name: {Type: String, Default: invoices}
+                  Encrypt: {Type: String, Default: 'true'}
+                """;
+        String properties = "TableName: {Ref: Name}, SSESpecification: {SSEEnabled: {Ref: Encrypt}},"
+                + " DeletionProtectionEnabled: !Ref Encrypt, Tags: [{Key: name, Value: !Ref Name}]";
+        String template = parameters + "Resources:\n" + table("Orders", properties);
+
+        DeclaredTable table = read(template).getFirst();
 
         assertThat(table.json()).contains("\"TableName\":\"invoices\"", PROTECTED, "\"Value\":\"invoices\"");
         assertThat(table.kmsKey()).isNotNull();

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Creates, changes and deletes tables on behalf of the SDK. Non-blocking. Stages complete only when the catalogue has
- * the result. They fail with {@link RejectedException} if the request is
- * rejected, and with another exception if there is no response.
+ * the result. They fail with {@link RejectedException} if the request is rejected, and with another exception if there
+ * is no response.
  *
  * <p>The last parameter is the client's attempt, so that a retry gets the response to the first attempt; it is null if
  * retries cannot be recognised. An attempt with a fence has no effect once its retry has begun. No update or deletion

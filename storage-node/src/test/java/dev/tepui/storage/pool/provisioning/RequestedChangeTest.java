@@ -135,7 +135,10 @@ class RequestedChangeTest {
     }
 
     private static TableChange of(IndexChange index) {
-        return TableChange.builder().indexes(List.of(index)).attributes(ATTRIBUTES).build();
+        return TableChange.builder()
+                .indexes(List.of(index))
+                .attributes(ATTRIBUTES)
+                .build();
     }
 
     private static Table changed(TableChange change) {
