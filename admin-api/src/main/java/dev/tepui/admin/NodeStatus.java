@@ -106,8 +106,10 @@ public record NodeStatus(
      * @param low whether it is almost full
      * @param fault {@code slow} or {@code stalled}; null if it is healthy, and from earlier releases
      * @param keptBytes the space of kept tables, which the pool frees before the volume becomes low
+     * @param ownBytes the size of the node's files, which may share the file system with other data; null until it has
+     *     been measured, and from earlier releases
      */
-    public record Disk(long totalBytes, long freeBytes, boolean low, String fault, long keptBytes) {}
+    public record Disk(long totalBytes, long freeBytes, boolean low, String fault, long keptBytes, Long ownBytes) {}
 
     /**
      * The index and filter blocks of a node's store. If they exceed the capacity, a read takes several disk reads.
@@ -129,7 +131,10 @@ public record NodeStatus(
      * @param diskShare the utilization of its data volume, 0 to 1
      * @param refused the number of requests that it rejected because of overload
      * @param idleProcessors the idle CPUs of its machine; null if unknown, and from earlier releases
-     * @param storeBytes the size of its store's files; null from earlier releases
+     * @param storeBytes the size of its store's files, without kept tables; only from releases that lack
+     *     {@link Disk#ownBytes}
+     * @param clientCost the estimated cost of client requests, in CPUs
+     * @param jobCost the same estimate for background work that ends, such as a bulk put; 0 from earlier releases
      */
     public record Load(
             double processors,
@@ -141,7 +146,9 @@ public record NodeStatus(
             double diskShare,
             long refused,
             Double idleProcessors,
-            Long storeBytes) {}
+            Long storeBytes,
+            double clientCost,
+            double jobCost) {}
 
     /** The provisioned units of all tables and global secondary indexes, excluding on-demand ones. */
     public record Provisioned(long readUnits, long writeUnits) {}

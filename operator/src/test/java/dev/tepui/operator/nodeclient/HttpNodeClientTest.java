@@ -85,7 +85,8 @@ class HttpNodeClientTest {
         assertThat(node.poolId()).isEqualTo("0c3a9d7e-5b0f-4f0e-9a51-6f6f2b1d4a10");
         assertThat(node.timeToLive()).isEqualTo(new SweepSettings(2_000, false));
         assertThat(node.load())
-                .isEqualTo(new NodeStatus.Load(1.5, 0.432, 1200, 300.25, 9777.0, 977.7, 0.25, 2, 0.5, 1_000L));
+                .isEqualTo(new NodeStatus.Load(1.5, 0.432, 1200, 300.25, 9777.0, 977.7, 0.25, 2, 0.5, null, 0.4, 0.1));
+        assertThat(node.disk().ownBytes()).isEqualTo(2_500_000_000L);
         assertThat(node.access().authentication()).isEqualTo("Observe");
         assertThat(node.access().refusals())
                 .contains(new NodeStatus.Rejection(

@@ -42,6 +42,7 @@ import dev.tepui.storage.task.ThreadCounts;
 import java.io.File;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -62,6 +63,7 @@ final class DataFiles implements Engines {
     private final ShutdownSequence closing = new ShutdownSequence();
     private final RocksStore store;
     private final IndexMemoryMeter indexMemory;
+    private final OwnFilesMeter ownFiles;
     private final RaftConsensus consensus;
 
     DataFiles(Configuration configuration, NodeDirectory directory, KeyRing ring, Placements placements, NodeTls tls) {
@@ -73,6 +75,7 @@ final class DataFiles implements Engines {
                 configuration.memoryBytes(), RaftConsensus.LOG_MEMORY_BYTES, configuration.vectorMemoryPercent());
         store = closing.add(openStore());
         indexMemory = new IndexMemoryMeter(memory, store::indexBytes);
+        ownFiles = new OwnFilesMeter(configuration.dataDirectory());
         try {
             consensus = closing.add(openConsensus(placements));
             consensus.purge().keepWhile(group -> placements.get().isSplitting(group));
@@ -197,6 +200,11 @@ final class DataFiles implements Engines {
     }
 
     @Override
+    public OptionalLong ownBytes() {
+        return ownFiles.latest();
+    }
+
+    @Override
     public List<String> plaintextPeers() {
         return consensus.plaintextPeers();
     }
@@ -228,9 +236,10 @@ final class DataFiles implements Engines {
         consensus.purge().pauseWhile(new Quarantine(directory.incidents())::hasUnreadableStore);
         consensus.purge().purgeEarlyWhile(isLow);
         tls.watch(scheduler, consensus::renewConnections);
-        PeriodicTask measuring = indexMemory.task(scheduler);
-        closing.add(measuring::close);
-        measuring.startNow();
+        for (PeriodicTask measuring : List.of(indexMemory.task(scheduler), ownFiles.task(scheduler))) {
+            closing.add(measuring::close);
+            measuring.startNow();
+        }
         NativeHeapTrimmer.task(memory.totalBytes(), scheduler).ifPresent(trimming -> {
             closing.add(trimming::close);
             trimming.start();

@@ -15,6 +15,7 @@ import dev.tepui.storage.pool.protection.ResourcePressure;
 import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
@@ -56,6 +57,11 @@ public interface Engines extends AutoCloseable {
     /** Returns whether the store's index and filter blocks fit its cache, if that is known. Non-blocking. */
     default Optional<NodeStatus.IndexMemory> indexMemory() {
         return Optional.empty();
+    }
+
+    /** Returns the size of all files in the data directory, if that is known. Non-blocking. */
+    default OptionalLong ownBytes() {
+        return OptionalLong.empty();
     }
 
     /** Returns the members to which this one is connected without TLS. */

@@ -306,8 +306,8 @@ public final class Node implements AutoCloseable {
 
     private void addStatusSections(StatusReport status) {
         status.add(StatusSections.poolVersion(work.versionUpgrader()::state));
-        status.add(
-                StatusSections.disk(pool.resourcePressure()::disk, engines.consensus()::diskHealth, work::keptBytes));
+        status.add(StatusSections.disk(
+                pool.resourcePressure()::disk, engines.consensus()::diskHealth, work::keptBytes, engines::ownBytes));
         status.add(report -> engines.indexMemory().ifPresent(memory -> report.put("indexMemory", memory)));
         status.add(StatusSections.load(load::load));
         status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
@@ -362,7 +362,7 @@ public final class Node implements AutoCloseable {
                 counters.tables()::allWriteUnits,
                 () -> pool.router().rejected() + ports.rejected(),
                 pool.resourcePressure()::disk,
-                engines.store()::diskBytes,
+                runner.budget()::spent,
                 work::keptBytes);
     }
 

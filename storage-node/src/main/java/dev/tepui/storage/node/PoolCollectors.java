@@ -7,6 +7,7 @@ import dev.tepui.storage.node.metrics.HotKeyMetrics;
 import dev.tepui.storage.node.metrics.IndexMemoryMetrics;
 import dev.tepui.storage.node.metrics.MigrationMetrics;
 import dev.tepui.storage.node.metrics.NodeMetrics;
+import dev.tepui.storage.node.metrics.OwnFilesMetrics;
 import dev.tepui.storage.node.metrics.RecoveryMetrics;
 import dev.tepui.storage.node.metrics.StoppedGroupMetrics;
 import dev.tepui.storage.node.metrics.TableLimitMetrics;
@@ -49,6 +50,7 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
                 Node.version())));
         metrics.register(new WritePathMetrics(statistics.writePath()));
         metrics.register(new IndexMemoryMetrics(engines::indexMemory));
+        metrics.register(new OwnFilesMetrics(engines::ownBytes));
         metrics.register(new StoppedGroupMetrics(pool.poisonEntries()::stops));
         metrics.register(new AdmissionMetrics(pool.router().admission()));
         metrics.register(new TableSizeMetrics(

@@ -51,7 +51,7 @@ class VolumeSizePlanTest {
 
     /** Adds a member's report of its volume usage. Null omits the usage, as an older release does. */
     private void reports(String member, Integer usedPercent) {
-        reportsDisk(member, usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0));
+        reportsDisk(member, usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0, (long) usedPercent));
     }
 
     private void reportsDisk(String member, NodeStatus.Disk disk) {
@@ -93,10 +93,10 @@ class VolumeSizePlanTest {
     @Test
     void shouldNotGrowForKeptTables() {
         has("a", "10Gi", "10Gi");
-        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 60));
+        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 60, 95L));
         assertThat(decide("10Gi", TO_14).expand()).isEmpty();
 
-        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 1));
+        reportsDisk("a", new NodeStatus.Disk(100, 5, false, null, 1, 95L));
         assertThat(decide("10Gi", TO_14).expand()).hasSize(1);
     }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -39,8 +40,9 @@ public final class StatusSections {
     }
 
     /** The size, free space and health of the data volume. */
-    public static Section disk(Supplier<Disk> disk, Supplier<DiskHealth> health, LongSupplier keptBytes) {
-        return status -> status.put("disk", describe(disk.get(), health.get(), keptBytes.getAsLong()));
+    public static Section disk(
+            Supplier<Disk> disk, Supplier<DiskHealth> health, LongSupplier keptBytes, Supplier<OptionalLong> ownBytes) {
+        return status -> status.put("disk", describe(disk.get(), health.get(), keptBytes.getAsLong(), ownBytes.get()));
     }
 
     /** The node's load in the last minute; omitted while it is unknown. */
@@ -112,13 +114,14 @@ public final class StatusSections {
         return new NodeStatus.PoolVersion(version.current(), version.known(), version.keptBackBy());
     }
 
-    private static NodeStatus.Disk describe(Disk disk, DiskHealth health, long keptBytes) {
+    private static NodeStatus.Disk describe(Disk disk, DiskHealth health, long keptBytes, OptionalLong ownBytes) {
         return new NodeStatus.Disk(
                 disk.totalBytes(),
                 disk.freeBytes(),
                 disk.low(),
                 health.isHealthy() ? null : health.state().label(),
-                keptBytes);
+                keptBytes,
+                ownBytes.isPresent() ? ownBytes.getAsLong() : null);
     }
 
     private static NodeStatus.Load describe(MemberLoad load) {
@@ -132,7 +135,9 @@ public final class StatusSections {
                 rounded(load.diskShare()),
                 load.rejected(),
                 rounded(load.idleCpus()),
-                load.storeBytes());
+                null,
+                rounded(load.clientCost()),
+                rounded(load.jobCost()));
     }
 
     private static Double rounded(OptionalDouble value) {

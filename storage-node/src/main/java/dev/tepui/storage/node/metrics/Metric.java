@@ -398,6 +398,9 @@ public enum Metric {
                     + " group. If no member has all vectors of an index, searches are slow or fail."),
     DISK_FREE_BYTES("tepui_disk_free_bytes", "Free space on the data volume."),
     DISK_TOTAL_BYTES("tepui_disk_total_bytes", "Capacity of the data volume."),
+    DISK_OWN_BYTES(
+            "tepui_disk_own_bytes",
+            "Size of this member's files. The rest of the used space is other data on the same file system."),
     DISK_LOW(
             "tepui_disk_low",
             "1 if the data volume is almost full, otherwise 0. A replication group rejects writes that add"

@@ -50,6 +50,14 @@ public final class BackgroundBudget {
      */
     public record Totals(long micros, long waitedMillis) {}
 
+    /**
+     * The estimated costs since the process started.
+     *
+     * @param clientMicros of client requests
+     * @param jobMicros of background work that ends
+     */
+    public record Spent(long clientMicros, long jobMicros) {}
+
     private final Timing timing;
     private final int memberCpus;
     private final AtomicLong clientMicros = new AtomicLong();
@@ -58,6 +66,7 @@ public final class BackgroundBudget {
     private final StoreBudget store;
     private final Map<Work, Debt> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
+    private long earlierClientMicros;
     private double cpus;
     private double spareCpus;
     private boolean wasUsed;
@@ -178,6 +187,15 @@ public final class BackgroundBudget {
         return new EnumMap<>(totals);
     }
 
+    /** Returns what clients and jobs have cost. */
+    public synchronized Spent spent() {
+        long jobMicros = totals.entrySet().stream()
+                .filter(entry -> entry.getKey().isFinite())
+                .mapToLong(entry -> entry.getValue().micros())
+                .sum();
+        return new Spent(CLIENT_COST_FACTOR * (earlierClientMicros + clientMicros.get()), jobMicros);
+    }
+
     private CompletableFuture<Void> after(long millis) {
         return millis == 0 ? CompletableFuture.completedFuture(null) : timing.after(millis);
     }
@@ -206,7 +224,9 @@ public final class BackgroundBudget {
     synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
         boolean isLate = hasWaitingRequests || delays.areManyLate();
         cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, CEILING_SHARE * memberCpus);
-        double clientCpus = clientMicros.getAndSet(0) / (1e3 * Admission.INTERVAL_MILLIS * elapsed);
+        long micros = clientMicros.getAndSet(0);
+        earlierClientMicros += micros;
+        double clientCpus = micros / (1e3 * Admission.INTERVAL_MILLIS * elapsed);
         spareCpus = hasWaitingRequests ? 0 : SPARE_SHARE * memberCpus - CLIENT_COST_FACTOR * clientCpus;
         wasUsed = false;
     }

@@ -38,6 +38,11 @@ public enum Work {
         return this != MIGRATION_STREAM && this != HNSW && this != COMPACTION;
     }
 
+    /** Whether it ends, so that it needs no lasting capacity. The others follow the writes of clients. */
+    boolean isFinite() {
+        return this != MIGRATION_STREAM && this != EXPIRY && this != COMPACTION;
+    }
+
     /** Whether it waits while compactions are behind. */
     boolean addsItems() {
         return this == BACKFILL || this == LOAD || this == BULK_PUT || this == MIGRATION;

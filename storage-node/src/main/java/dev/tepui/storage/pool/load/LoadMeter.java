@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.load;
 
+import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
@@ -50,11 +51,17 @@ public final class LoadMeter {
             DoubleSupplier writeUnits,
             LongSupplier rejected,
             Supplier<Disk> disk,
-            LongSupplier storeBytes,
+            Supplier<BackgroundBudget.Spent> spent,
             LongSupplier keptBytes) {}
 
     private record Poll(
-            long atMillis, long usedNanos, double readUnits, double writeUnits, long rejected, long idleNanos) {}
+            long atMillis,
+            long usedNanos,
+            double readUnits,
+            double writeUnits,
+            long rejected,
+            long idleNanos,
+            BackgroundBudget.Spent spent) {}
 
     private final Sources sources;
     private final Scheduler scheduler;
@@ -96,7 +103,8 @@ public final class LoadMeter {
                 sources.readUnits().getAsDouble(),
                 sources.writeUnits().getAsDouble(),
                 sources.rejected().getAsLong(),
-                sources.cpus().idleNanos().getAsLong());
+                sources.cpus().idleNanos().getAsLong(),
+                sources.spent().get());
         polls.addLast(now);
         if (polls.size() == POLLS) {
             load = between(polls.removeFirst(), now);
@@ -125,7 +133,8 @@ public final class LoadMeter {
                 Math.min(now.idleNanos(), before.idleNanos()) < 0
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(Math.max(0, now.idleNanos() - before.idleNanos()) / 1e9 / seconds),
-                Math.max(0, sources.storeBytes().getAsLong() - keptBytes));
+                (now.spent().clientMicros() - before.spent().clientMicros()) / 1e6 / seconds,
+                (now.spent().jobMicros() - before.spent().jobMicros()) / 1e6 / seconds);
     }
 
     private void updateCeiling(double measured, double least) {

@@ -17,7 +17,8 @@ import java.util.OptionalDouble;
  *   "diskShare": 0.25,
  *   "refused": 0,
  *   "idleProcessors": 0.8,
- *   "storeBytes": 2500000000
+ *   "clientCost": 0.6,
+ *   "jobCost": 0.05
  * }
  * </pre>
  *
@@ -39,7 +40,8 @@ import java.util.OptionalDouble;
  * @param diskShare the fraction of the data volume in use, from 0 to 1, without kept tables
  * @param rejected the number of requests rejected in the last minute because this member was overloaded
  * @param idleCpus the idle CPUs of the whole machine; empty if the system does not report them
- * @param storeBytes the size of the store's files, without kept tables
+ * @param clientCost the estimated cost of client requests, in CPUs
+ * @param jobCost the same estimate for background work that ends
  */
 public record MemberLoad(
         double cpus,
@@ -50,7 +52,8 @@ public record MemberLoad(
         double diskShare,
         long rejected,
         OptionalDouble idleCpus,
-        long storeBytes) {
+        double clientCost,
+        double jobCost) {
     /**
      * The measured cost of a read unit relative to a write unit; see docs/sizing.md. A write runs in every zone and
      * goes to disk, whereas one member serves a read.

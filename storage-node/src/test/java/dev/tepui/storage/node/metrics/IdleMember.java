@@ -55,6 +55,7 @@ final class IdleMember {
                         new NodeMetrics(sources()),
                         writePath(),
                         indexMemory(),
+                        new OwnFilesMetrics(() -> OptionalLong.of(100)),
                         new AdmissionMetrics(new Admission(new VirtualTime(), 2)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),

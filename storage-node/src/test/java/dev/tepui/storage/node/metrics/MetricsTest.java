@@ -386,6 +386,7 @@ class MetricsTest {
         countItemsOfRegions();
         watchCas();
         new TaskMetrics(List::of).register(registry);
+        new OwnFilesMetrics(() -> OptionalLong.of(1)).register(registry);
         new MigrationMetrics(List::of, () -> 0).register(registry);
         List.of(IdleMember.writePath(), IdleMember.indexMemory(), cache()).forEach(registry::register);
         new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);

@@ -36,6 +36,20 @@ class BackgroundBudgetTest {
     }
 
     @Test
+    void shouldCountClientsAndFiniteWorkSeparately() {
+        budget.charge(Work.BULK_PUT, 700, 1);
+        budget.charge(Work.COMPACTION, 50, 1);
+        assertThat(budget.spent()).isEqualTo(new BackgroundBudget.Spent(0, 700));
+
+        member.writer(1, 1).openLoop(100);
+        member.time.pass(1_000);
+        long afterOneSecond = budget.spent().clientMicros();
+        member.time.pass(9_000);
+
+        assertThat(budget.spent().clientMicros()).isPositive().isCloseTo(10 * afterOneSecond, withinPercentage(30));
+    }
+
+    @Test
     void shouldGiveHalfTheMemberWhileClientsAreNotDelayed() {
         int idleStepBytes = budget.stepBytes();
         member.writer(1, 1).openLoop(100);

@@ -3,6 +3,7 @@ package dev.tepui.storage.pool.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.tepui.storage.pool.admission.BackgroundBudget;
 import dev.tepui.storage.pool.protection.Disk;
 import dev.tepui.storage.simulation.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class LoadMeterTest {
                     () -> writeUnits,
                     () -> rejected,
                     () -> new Disk(1_000, 750, false, false),
-                    () -> 200,
+                    () -> new BackgroundBudget.Spent((long) (usedSeconds * 6e5), (long) (usedSeconds * 1e5)),
                     () -> keptBytes),
             time);
 
@@ -45,7 +46,6 @@ class LoadMeterTest {
         serve(61, 0.1, 0, 0);
 
         assertThat(meter.load().orElseThrow().diskShare()).isCloseTo(0.1, within(1e-9));
-        assertThat(meter.load().orElseThrow().storeBytes()).isEqualTo(50);
     }
 
     @Test
@@ -63,6 +63,8 @@ class LoadMeterTest {
         assertThat(load.writeUnitsPerSecond()).isCloseTo(100, within(2.0));
         assertThat(load.diskShare()).isCloseTo(0.25, within(CLOSE));
         assertThat(load.rejected()).isEqualTo(7);
+        assertThat(load.clientCost()).isCloseTo(0.6, within(0.02));
+        assertThat(load.jobCost()).isCloseTo(0.1, within(0.02));
         serve(70, 1, 500, 100);
         assertThat(meter.load().orElseThrow().rejected()).as("a minute later").isZero();
     }
