@@ -11,6 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberChangesTest {
     private final ModelCluster cluster = new ModelCluster(1);
@@ -122,6 +125,77 @@ class MemberChangesTest {
 
         assertThat(cluster.classes()).containsExactly("fast");
         assertThat(cluster.volumes.claims.values()).map(ModelVolumes::size).containsOnly(new Quantity("10Gi"));
+    }
+
+    @Test
+    void shouldShrinkVolumesBesideOtherData() {
+        cluster.members.otherBytes = 100L << 30;
+        cluster.start("abc", 1, null).setStorage(null, "5Gi");
+
+        cluster.converge();
+    }
+
+    private void failExpansion() {
+        cluster.volumes.limitExpansions("1000Gi");
+        cluster.start("abc", 1, null).setStorage(null, "5000Gi");
+        cluster.runUntilReported("being expanded to 5000Gi");
+        cluster.run(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50Gi, 1", "11Gi, 9", "10Gi, 1", "10Gi, 9"})
+    void shouldReplaceNoVolumeAfterAFailedExpansion(String corrected, long usedGib) {
+        cluster.members.usedBytes = usedGib << 30;
+        failExpansion();
+
+        cluster.setStorage(null, corrected);
+        cluster.converge();
+        cluster.run(10);
+
+        assertThat(cluster.activity()).isEmpty();
+        assertThat(cluster.checks.discarded).isEmpty();
+    }
+
+    @Test
+    void shouldReportThatAnOlderKubernetesKeepsTheRequestOfAFailedExpansion() {
+        cluster.volumes.lowersRequests = false;
+        failExpansion();
+
+        cluster.setStorage(null, "50Gi");
+        cluster.runUntilReported("ExpansionRefused");
+        assertThat(cluster.checks.discarded).isEmpty();
+
+        cluster.annotate(Annotations.REPLACE_MEMBERS, "default-a-0,default-b-0,default-c-0");
+        cluster.converge();
+    }
+
+    @Test
+    void shouldReplaceVolumesWhoseRevertedExpansionSucceedsLater() {
+        failExpansion();
+        cluster.setStorage(null, "10Gi");
+        cluster.converge();
+
+        cluster.volumes.limitExpansions(null);
+        cluster.converge();
+
+        assertThat(cluster.checks.discarded).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1 node(s) had untolerated taint {dedicated: storage}",
+                "1 node(s) had untolerated taint {example.com/volumes: }",
+                "1 Insufficient ephemeral-storage"
+            })
+    void shouldNotTakeAMissingNodeForAMissingVolume(String shortage) {
+        cluster.workloads.shortage = shortage;
+        cluster.workloads.withoutRoom.add(ModelCluster.STAND_IN);
+        cluster.start("abc", 1, null).annotate(Annotations.REPLACE_MEMBERS, "default-a-0");
+
+        cluster.runUntilReported("no room for it");
+
+        assertThat(cluster.activity()).doesNotContain("Pending PVCs");
     }
 
     @Test

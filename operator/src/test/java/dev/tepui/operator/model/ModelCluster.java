@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -330,8 +331,10 @@ final class ModelCluster {
             return Optional.of(member.pod() + " has the class " + volumes.classOf(claim));
         }
         ModelPod pod = workloads.pods.get(member.pod());
-        if (isExact && ModelVolumes.size(claim).compareTo(storage.size()) != 0) {
-            return Optional.of(member.pod() + " has the size " + ModelVolumes.size(claim));
+        // A static volume exceeds its request, and the request of a failed expansion cannot be withdrawn.
+        Quantity size = Collections.min(List.of(ModelVolumes.size(claim), ModelVolumes.capacity(claim)));
+        if (isExact && size.compareTo(storage.size()) != 0) {
+            return Optional.of(member.pod() + " has the size " + size);
         }
         return isExact && (pod == null || !pod.isReady)
                 ? Optional.of(member.pod() + " is not ready")

@@ -33,8 +33,22 @@ final class ModelMembers {
     /** The size of one copy of all data. Members report their load unless it is 0. */
     long dataBytes;
 
-    /** The CPUs that all cells together use in each zone, on nodes with four. */
+    /** The size of the disk of which each volume is a directory; 0 if each has a file system of its own. */
+    long sharedDiskBytes;
+
+    /** The data of other programs on such a disk. */
+    long otherBytes;
+
+    /** The CPUs that clients need in each zone, for all cells together. */
     double busyCpus;
+
+    /** Whether a bulk put uses all CPU that the clients leave. */
+    boolean runsJob;
+
+    double nodeCpus = 4;
+
+    /** The CPU limit that admission adds to each pod, and that the spec does not show. */
+    double injectedCpus = Double.POSITIVE_INFINITY;
 
     int poolVersion = 14;
     private final ModelCluster cluster;
@@ -172,9 +186,7 @@ final class ModelMembers {
                 pod.isReady,
                 "1",
                 new NodeStatus.PoolVersion(poolVersion, poolVersion, null),
-                dataBytes == 0
-                        ? new NodeStatus.Disk(usedBytes + 1, 1, false, null, 0)
-                        : new NodeStatus.Disk(sizeOf(pod), sizeOf(pod) - bytesOf(pod), false, null, 0),
+                disk(pod),
                 null,
                 null,
                 dataBytes == 0 ? null : load(pod),
@@ -193,10 +205,25 @@ final class ModelMembers {
                 null));
     }
 
+    private NodeStatus.Disk disk(ModelPod pod) {
+        if (dataBytes == 0) {
+            return new NodeStatus.Disk(usedBytes + otherBytes + 1, 1, false, null, 0, usedBytes);
+        }
+        long free = Math.max(0, sizeOf(pod) - bytesOf(pod) - otherBytes);
+        return new NodeStatus.Disk(sizeOf(pod), free, free < sizeOf(pod) / 10, null, 0, bytesOf(pod));
+    }
+
     private NodeStatus.Load load(ModelPod pod) {
-        double cpus = busyCpus / usedCells;
+        int onNode = Math.ceilDiv(usedCells * Member.zonesIn(members).size(), cluster.nodes);
+        double limit = Math.min(nodeCpus, injectedCpus);
+        double usable = Math.min(Math.min(4, limit), nodeCpus / onNode);
+        double clients = Math.min(usable, busyCpus / usedCells);
+        double used = runsJob ? usable : clients;
+        double diskShare = 1 - (double) disk(pod).freeBytes() / sizeOf(pod);
+        // A job is charged only on the member that runs it, and less than it uses.
+        double jobCost = (used - clients) / 2;
         return new NodeStatus.Load(
-                4, cpus / 4, 0, 0, null, null, (double) bytesOf(pod) / sizeOf(pod), 0, 4 - cpus, bytesOf(pod));
+                limit, used / limit, 0, 0, null, null, diskShare, 0, nodeCpus - onNode * used, null, clients, jobCost);
     }
 
     private long bytesOf(ModelPod pod) {
@@ -204,6 +231,9 @@ final class ModelMembers {
     }
 
     private long sizeOf(ModelPod pod) {
+        if (sharedDiskBytes > 0) {
+            return sharedDiskBytes;
+        }
         return cluster.volumes
                 .volumes
                 .get(pod.volume)

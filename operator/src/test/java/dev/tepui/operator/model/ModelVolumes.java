@@ -38,6 +38,13 @@ final class ModelVolumes {
     final SortedMap<String, PersistentVolume> volumes = new TreeMap<>();
     boolean retains = true;
     boolean expands = true;
+
+    /** Whether a request may be lowered while it stays above the capacity, as since Kubernetes 1.34. */
+    boolean lowersRequests = true;
+
+    /** The back end fails to expand a volume beyond this size; null if it has no limit. */
+    private Quantity largest;
+
     private final Map<String, String> zonesOfVolumes = new HashMap<>();
     private final Supplier<Instant> clock;
     private int versions;
@@ -139,6 +146,7 @@ final class ModelVolumes {
             change(name, bound -> {
                 bound.getSpec().setVolumeName(volume.getMetadata().getName());
                 bound.getStatus().setPhase("Bound");
+                bound.getStatus().setCapacity(Map.copyOf(volume.getSpec().getCapacity()));
             });
         });
         return found.isPresent()
@@ -199,24 +207,43 @@ final class ModelVolumes {
         return claim.getSpec().getResources().getRequests().get("storage");
     }
 
-    /** Returns false if the class does not allow it. */
+    /** Returns false if the API server rejects the request. */
     boolean tryExpand(PersistentVolumeClaim patch) {
         PersistentVolumeClaim claim = claims.get(patch.getMetadata().getName());
         if (claim == null
                 || !claim.getMetadata().getUid().equals(patch.getMetadata().getUid())) {
             return true;
         }
-        if (!expands || size(patch).compareTo(size(claim)) < 0) {
+        boolean mayLower = lowersRequests && size(patch).compareTo(capacity(claim)) > 0;
+        if (!expands || size(patch).compareTo(size(claim)) < 0 && !mayLower) {
             return false;
         }
-        change(
-                claim.getMetadata().getName(),
-                larger -> larger.getSpec().setResources(patch.getSpec().getResources()));
-        volumes.get(claim.getSpec().getVolumeName())
-                .getSpec()
-                .getCapacity()
-                .merge("storage", size(patch), (one, other) -> one.compareTo(other) < 0 ? other : one);
+        change(claim.getMetadata().getName(), edited -> {
+            edited.getSpec().setResources(patch.getSpec().getResources());
+            resize(edited);
+        });
         return true;
+    }
+
+    /** Sets the limit of the back end, which then retries the failed expansions. Null removes it. */
+    void limitExpansions(String sizeOrNull) {
+        largest = sizeOrNull == null ? null : new Quantity(sizeOrNull);
+        List.copyOf(claims.values()).stream()
+                .filter(claim ->
+                        "Bound".equals(claim.getStatus().getPhase()) && size(claim).compareTo(capacity(claim)) > 0)
+                .forEach(claim -> change(claim.getMetadata().getName(), this::resize));
+    }
+
+    private void resize(PersistentVolumeClaim claim) {
+        Quantity size = size(claim);
+        if (size.compareTo(capacity(claim)) > 0 && (largest == null || size.compareTo(largest) <= 0)) {
+            volumes.get(claim.getSpec().getVolumeName()).getSpec().getCapacity().put("storage", size);
+            claim.getStatus().setCapacity(Map.of("storage", size));
+        }
+    }
+
+    static Quantity capacity(PersistentVolumeClaim bound) {
+        return bound.getStatus().getCapacity().get("storage");
     }
 
     /** Whether a cached PVC is the present version. */

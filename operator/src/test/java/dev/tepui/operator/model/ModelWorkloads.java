@@ -33,6 +33,9 @@ final class ModelWorkloads {
     /** The pods for which the cluster has no room. */
     final Set<String> withoutRoom = new TreeSet<>();
 
+    /** The scheduler's reason for those pods. */
+    String shortage = "1 Insufficient memory";
+
     /** How often each StatefulSet has been deleted without its pods. */
     final Map<String, Integer> recreations = new TreeMap<>();
 
@@ -259,7 +262,7 @@ final class ModelWorkloads {
                 ModelVolumes.DYNAMIC_CLASSES.contains(className) || ModelVolumes.STATIC_CLASS.equals(className);
         // The scheduler checks the class before any node, and the volumes of a node last.
         pod.unschedulable = classExists && (deadZones.contains(pod.zone) || withoutRoom.contains(pod.name))
-                ? "1 Insufficient memory"
+                ? shortage
                 : volumes.bind(pod.claim(), pod.zone).orElse(null);
         if (pod.unschedulable == null) {
             pod.volume = volumes.claims.get(pod.claim()).getSpec().getVolumeName();

@@ -13,7 +13,8 @@ class RandomChangesTest {
         long seed = "random".equals(first) ? new SplittableRandom().nextInt(Integer.MAX_VALUE) : Long.parseLong(first);
 
         for (long end = seed + Integer.getInteger("runs", 60); seed < end; seed++) {
-            assertThatCode(new RandomUser(seed)::runWithAccidents)
+            RandomUser user = seed % 3 == 0 ? new RandomUser(seed).withFailingExpansions() : new RandomUser(seed);
+            assertThatCode(user::runWithAccidents)
                     .as("-Dseed=%d -Druns=1", seed)
                     .doesNotThrowAnyException();
         }

@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.volume.VolumeLabels.Content;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,12 @@ final class RandomUser {
         firstClass = cluster.happens(50) ? null : ModelVolumes.DEFAULT_CLASS;
         cluster.volumes.retains = cluster.happens(70);
         cluster.mayReadClasses = cluster.happens(70);
+    }
+
+    /** Expansions beyond the first size fail until the end of the edits, or for ever if the user reverts them. */
+    RandomUser withFailingExpansions() {
+        cluster.volumes.limitExpansions("10Gi");
+        return this;
     }
 
     /** Also causes accidents: one during the edits, and more when the pool has converged. */
@@ -187,6 +194,9 @@ final class RandomUser {
             revert();
         } else if (ModelCluster.MISTYPED_CLASS.equals(className)) {
             cluster.setStorage(firstClass, "10Gi");
+        }
+        if (!cluster.pool.getSpec().getStorage().size().equals(new Quantity("10Gi"))) {
+            cluster.volumes.limitExpansions(null);
         }
         cluster.workloads.withoutRoom.clear();
         converge();

@@ -1,6 +1,7 @@
 package dev.tepui.operator.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolStorage;
@@ -14,10 +15,14 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SelfManagedPoolTest {
     private static final long GIB = 1L << 30;
@@ -53,7 +58,11 @@ class SelfManagedPoolTest {
     }
 
     private String blocked() {
-        return Conditions.find(cluster.pool.getStatus().getConditions(), ConditionType.GROWTH_BLOCKED)
+        return condition(ConditionType.GROWTH_BLOCKED);
+    }
+
+    private String condition(ConditionType type) {
+        return Conditions.find(cluster.pool.getStatus().getConditions(), type)
                 .map(found -> found.getReason() + ": " + found.getMessage())
                 .orElse("");
     }
@@ -182,6 +191,128 @@ class SelfManagedPoolTest {
         run(Duration.ofMinutes(1));
 
         assertThat(cells()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0.5, 0.5", "4, 1, 0.9", "16, Infinity, 3.5"})
+    void shouldAddCellsOnNodesWithCpusThatItsMembersCannotUse(double nodeCpus, double injectedCpus, double busyCpus) {
+        start(1, "abc");
+        cluster.members.nodeCpus = nodeCpus;
+        cluster.members.injectedCpus = injectedCpus;
+        cluster.members.busyCpus = busyCpus;
+
+        run(Duration.ofMinutes(5));
+
+        assertThat(cells() + blocked()).isEqualTo("2");
+    }
+
+    @Test
+    void shouldGrowForClientsButNotForAJob() {
+        start(1, "abc");
+        cluster.members.runsJob = true;
+        run(Duration.ofMinutes(5));
+        assertThat(cells() + blocked()).isEqualTo("1");
+
+        cluster.nodes = 6;
+        cluster.members.busyCpus = 3.5;
+        run(Duration.ofMinutes(5));
+
+        assertThat(cells()).isEqualTo(2);
+    }
+
+    private void assertUnchanged() {
+        assertThat(cells() + blocked() + cluster.activity()).isEqualTo("1");
+        assertThat(cluster.volumes.claims.values()).map(ModelVolumes::size).containsOnly(new Quantity("10Gi"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotGrowWhenOtherDataFillsItsDisk(boolean isSelfManaged) {
+        start(1, "abc");
+        cluster.edit("autoscaling", spec -> spec.setAutoscaling(new PoolAutoscaling(1, 3, isSelfManaged, null)));
+        cluster.members.dataBytes = 27 << 20;
+        cluster.members.sharedDiskBytes = 15 * GIB;
+        cluster.members.otherBytes = 15 * GIB * 77 / 100;
+        run(Duration.ofMinutes(1));
+        assertUnchanged();
+
+        cluster.members.otherBytes = 14 * GIB;
+        run(Duration.ofMinutes(4));
+
+        assertUnchanged();
+        assertThat(condition(ConditionType.STORAGE_LOW))
+                .contains("Other data fills the disks of default-a-0, default-b-0, default-c-0")
+                .doesNotContain("spec.storage.size");
+    }
+
+    @Test
+    void shouldAddCellsForItsOwnDataOnASharedDisk() {
+        start(1, "abc");
+        cluster.members.sharedDiskBytes = 30 * GIB;
+        cluster.members.otherBytes = 12 * GIB;
+
+        writeUntil(14 * GIB);
+
+        assertThat(cells() + condition(ConditionType.STORAGE_LOW)).isEqualTo("2");
+        assertThat(cluster.volumes.claims.values()).map(ModelVolumes::size).containsOnly(new Quantity("10Gi"));
+    }
+
+    @Test
+    void shouldKeepGrowingAfterACorrectedSize() {
+        start(1, "abc");
+        cluster.volumes.limitExpansions("16Gi");
+        PoolStorageGrowth growth = cluster.pool.getSpec().getStorage().growth();
+        for (String size : List.of("19Gi", "10Gi")) {
+            cluster.edit(
+                    size, spec -> spec.setStorage(new PoolStorage(new Quantity(size), null, "Delete", null, growth)));
+            run(Duration.ofMinutes(1));
+        }
+        assertThat(cluster.activity()).isEmpty();
+
+        writeUntil(8 * GIB);
+
+        assertThat(cluster.volumes.claims.values()).map(ModelVolumes::capacity).containsOnly(new Quantity("15Gi"));
+        assertThat(cluster.checks.discarded).isEmpty();
+    }
+
+    /** {@code -Dseed} and {@code -Druns} select other clusters. */
+    @Test
+    void shouldGrowOnlyForItsOwnDataOrLoad() {
+        String first = System.getProperty("seed", "1");
+        long seed = "random".equals(first) ? new SplittableRandom().nextInt(Integer.MAX_VALUE) : Long.parseLong(first);
+
+        LongStream.range(seed, seed + Integer.getInteger("runs", 8))
+                .forEach(each -> assertThatCode(() -> disturbAndThenLoad(each))
+                        .as("-Dseed=%d -Druns=1", each)
+                        .doesNotThrowAnyException());
+    }
+
+    private void disturbAndThenLoad(long seed) {
+        start(seed, "abc");
+        SplittableRandom random = cluster.random;
+        ModelMembers members = cluster.members;
+        members.sharedDiskBytes = cluster.happens(70) ? random.nextLong(10 * GIB, 60 * GIB) : 0;
+        members.nodeCpus = 2 << random.nextInt(4);
+        members.injectedCpus = cluster.happens(50) ? 0.5 : Double.POSITIVE_INFINITY;
+        cluster.volumes.limitExpansions(cluster.happens(50) ? "10Gi" : null);
+        double usableCpus = Math.min(Math.min(4, members.nodeCpus), members.injectedCpus);
+        for (int round = 0; round < 2; round++) {
+            members.dataBytes = random.nextLong(1, 2 * GIB);
+            members.otherBytes = random.nextLong(Math.max(1, members.sharedDiskBytes - members.dataBytes));
+            members.busyCpus = random.nextDouble(0.4) * usableCpus;
+            members.runsJob = cluster.happens(50);
+            run(Duration.ofMinutes(4));
+            assertUnchanged();
+        }
+
+        cluster.nodes = 6;
+        if (cluster.happens(50)) {
+            members.busyCpus = usableCpus;
+        } else {
+            members.otherBytes = 0;
+            members.dataBytes = 15 * GIB;
+        }
+        cluster.runUntil("the pool adds a cell", () -> cells() > 1);
     }
 
     @Test
