@@ -196,7 +196,7 @@ reasons:
     see: pools.md#zone-and-volume-changes
   VolumesAlmostFull:
     StoragePool: StorageLow=True
-    action: Increase `spec.storage.size`, or delete items.
+    action: Increase `spec.storage.size`, or delete items. If the message names other data, free space on that disk.
     see: disks.md#low-and-full-disks
   DiskStalled:
     StoragePool: StorageUnresponsive=True

@@ -9,7 +9,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    disk: {totalBytes: 10000, freeBytes: 9000, low: false}
+    disk: {totalBytes: 10000000000, freeBytes: 9000000000, ownBytes: 1000000000, low: false}
     timeToLive: {sweepRate: 2000, paused: false}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
@@ -20,7 +20,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    disk: {totalBytes: 10000, freeBytes: 1900, low: false}
+    disk: {totalBytes: 10000000000, freeBytes: 1900000000, ownBytes: 8000000000, low: false}
     timeToLive: {sweepRate: 2000, paused: false}
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
@@ -31,6 +31,6 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    disk: {totalBytes: 10000, freeBytes: 9000, low: false}
+    disk: {totalBytes: 10000000000, freeBytes: 9000000000, ownBytes: 1000000000, low: false}
     timeToLive: {sweepRate: 2000, paused: false}
     groups: [{group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

@@ -59,7 +59,8 @@ class VolumesTest {
                 });
                 put(client, "first");
 
-                kubelet.fillVolumes(TestCluster.NAMESPACE, MEMBER, 90 * MEBIBYTE);
+                // The filler is in the data directory, so it counts as the member's own data.
+                kubelet.fillVolumes(TestCluster.NAMESPACE, MEMBER, 80 * MEBIBYTE);
                 awaitSize(cluster, "768Mi");
                 put(client, "grown");
 

@@ -6,8 +6,6 @@ import dev.tepui.operator.naming.PoolShape;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +22,12 @@ import java.util.stream.Stream;
 public record ObservedGrowth(Optional<ClusterTopology> steadyNodes, List<String> warnings) {
     public static final ObservedGrowth NONE = new ObservedGrowth(Optional.empty(), List.of());
 
-    /** An upgrade of nodes adds one shortly before it cordons another. */
-    private static final Duration STEADY_AFTER = Duration.ofMinutes(2);
-
-    /** More nodes than the largest pool has members. */
     private static final long LIST_MAX = 500;
 
     private static final Set<String> FAILURES =
             Set.of("FailedCreate", "ProvisioningFailed", "VolumeResizeFailed", "FileSystemResizeFailed");
 
-    static ObservedGrowth of(ObservedPool observed, List<PoolLoad> loads, KubernetesClient client, Instant now) {
+    static ObservedGrowth of(ObservedPool observed, List<PoolLoad> loads, SteadyNodes nodes, KubernetesClient client) {
         StoragePool pool = observed.pool();
         if (!PoolAutoscaling.isSelfManaged(pool)) {
             return NONE;
@@ -44,14 +38,8 @@ public record ObservedGrowth(Optional<ClusterTopology> steadyNodes, List<String>
                 || PoolShape.of(pool).isChanging()
                 || observed.claims().values().stream().anyMatch(DataVolume::isExpanding);
         return new ObservedGrowth(
-                needsNodes ? steadyNodes(client, now) : Optional.empty(),
+                needsNodes ? nodes.read(client) : Optional.empty(),
                 isGrowing ? warnings(observed, client) : List.of());
-    }
-
-    private static Optional<ClusterTopology> steadyNodes(KubernetesClient client, Instant now) {
-        return PersistentVolumes.ifPermitted(() -> client.nodes()
-                        .list(new ListOptionsBuilder().withLimit(LIST_MAX).build()))
-                .map(nodes -> ClusterTopology.ofReadySince(now.minus(STEADY_AFTER), nodes.getItems()));
     }
 
     /** Only events report a ResourceQuota or a full storage back end. */

@@ -29,16 +29,20 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
 
     private static final double READS_PER_CPU = 4_300;
 
+    /** A job uses at most this multiple of its estimated cost, which omits the work of other members. */
+    private static final double JOB_COST_FACTOR_MAX = 10;
+
     private static final double BUSY_SHARE = 0.5;
 
     /**
      * The utilization of the pool's capacity, where 1 is full.
      *
-     * @param processors the CPU utilization in the busiest zone
+     * @param processors the CPU utilization in the busiest zone, without jobs that end automatically
      * @param units the consumed units, relative to the members' estimated capacity; null without an estimate
      * @param provisioned the provisioned units of all tables, relative to the same capacity; null if the members do not
      *     report them
-     * @param disks the volume utilization in the fullest zone; null for a self-managed pool
+     * @param disks the share of their volumes that the members' own data uses in the fullest zone;
+     *     null for a self-managed pool
      * @param data the {@linkplain MemberRoom#dataShare data} of a self-managed pool in its fullest zone; otherwise null
      * @param kept what kept tables would add to {@code disks} or {@code data}
      * @param refusals whether a member has rejected requests because of overload
@@ -100,10 +104,11 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
         double reads = ceiling(loads, Load::readUnitsCeiling);
         double writes = ceiling(loads, Load::writeUnitsCeiling);
         double units = sum(loads, Load::readUnitsPerSecond) / reads + sum(loads, Load::writeUnitsPerSecond) / writes;
+        double lasting = 1 - jobShare(loads);
         return new Shares(
                 inTheBusiestZone(
                         members,
-                        member -> member.load().processorShare() * member.load().processors(),
+                        member -> lasting * new MemberRoom(observed, member).usedCpus(),
                         member -> isSelfManaged
                                 ? new MemberRoom(observed, member).cpus()
                                 : member.load().processors()),
@@ -111,7 +116,7 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
                 provisioned(members.getFirst().provisioned(), loads, reads, writes),
                 isSelfManaged
                         ? null
-                        : inTheBusiestZone(members, member -> member.load().diskShare(), member -> 1),
+                        : inTheBusiestZone(members, member -> new MemberRoom(observed, member).diskShare(), member -> 1),
                 isSelfManaged
                         ? inTheBusiestZone(members, member -> new MemberRoom(observed, member).dataShare(), member -> 1)
                         : null,
@@ -122,6 +127,16 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
 
     private static double keptShare(MemberRoom room, boolean isSelfManaged) {
         return isSelfManaged ? room.keptShare() * 100 / room.cellAtPercent() : room.keptShare();
+    }
+
+    /**
+     * The share of the pool's CPU usage that jobs cause. They take whatever clients leave, and also load the members
+     * that replicate their writes, so the estimates of all members are compared.
+     */
+    private static double jobShare(List<Load> loads) {
+        double jobs = sum(loads, Load::jobCost);
+        double used = sum(loads, load -> load.processorShare() * load.processors());
+        return jobs == 0 ? 0 : jobs / Math.max(jobs + sum(loads, Load::clientCost), used / JOB_COST_FACTOR_MAX);
     }
 
     /**

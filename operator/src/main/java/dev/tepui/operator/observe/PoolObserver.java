@@ -57,7 +57,7 @@ public final class PoolObserver {
     private final Debouncer unserved;
 
     private final PoolLoads loads;
-    private final Clock clock;
+    private final SteadyNodes steadyNodes;
 
     public PoolObserver(
             NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, VolumeInventory inventory, Clock clock) {
@@ -67,7 +67,7 @@ public final class PoolObserver {
         this.inventory = inventory;
         this.unserved = new Debouncer(clock);
         this.loads = new PoolLoads(clock);
-        this.clock = clock;
+        this.steadyNodes = new SteadyNodes(clock);
     }
 
     /** Called once, by the reconciler that owns the informer of the operator's Secrets. */
@@ -123,7 +123,7 @@ public final class PoolObserver {
             return observed;
         }
         List<PoolLoad> lately = loads.of(observed);
-        return observed.with(lately, ObservedGrowth.of(observed, lately, context.getClient(), clock.instant()));
+        return observed.with(lately, ObservedGrowth.of(observed, lately, steadyNodes, context.getClient()));
     }
 
     /** Reads the Kubernetes API, so outside a change it reads only pods that may have a problem or share a node. */

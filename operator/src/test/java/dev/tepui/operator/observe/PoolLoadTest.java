@@ -93,17 +93,21 @@ class PoolLoadTest {
 
     @Test
     void shouldCountOnlyItsOwnDataOnASharedDisk() {
-        assertThat(selfManaged(0, 1, 10, 7, 5).data()).as("its own volume").isCloseTo(1, within(0.001));
+        assertThat(selfManaged(0, 1, 10, 7, 7).data()).as("its own volume").isCloseTo(1, within(0.001));
         assertThat(selfManaged(0, 1, 500, 499, 1).data()).as("filled by others").isLessThan(0.2);
+        assertThat(selfManaged(0, 1, 15, 14, 1).data()).as("a small disk").isLessThan(0.2);
         assertThat(selfManaged(0, 1, 500, 50, 8).data()).as("filled by itself").isGreaterThan(1);
     }
 
     @Test
-    void shouldMeasureKeptTablesSeparately() {
-        reports("a", "", LOAD_OF_A + ",'disk':{'totalBytes':100,'freeBytes':30,'keptBytes':45}");
+    void shouldDiscountOnlyTheCpuThatAJobCanExplain() {
+        reports("a", "", LOAD_OF_A.replace("'refused'", "'jobCost':0.3,'refused'"));
+        reports("b", "", LOAD_OF_B.replace("'refused'", "'clientCost':0.1,'refused'"));
+        assertThat(load().shares().processors()).as("a job on another member").isCloseTo(0.75 / 4, within(0.001));
 
-        assertThat(load().shares().disks()).isCloseTo(0.25, within(0.001));
-        assertThat(load().withKeptTables().shares().disks()).isCloseTo(0.7, within(0.001));
+        reports("a", "", LOAD_OF_A.replace("'refused'", "'jobCost':0.001,'refused'"));
+        reports("b", "", LOAD_OF_B);
+        assertThat(load().shares().processors()).as("load without an estimate").isGreaterThan(0.74);
     }
 
     /** The second member has no capacity estimate yet, so the first member's is used. */

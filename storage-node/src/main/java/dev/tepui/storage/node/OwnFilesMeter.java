@@ -35,7 +35,7 @@ final class OwnFilesMeter {
     }
 
     PeriodicTask task(Scheduler scheduler) {
-        Executor thread = scheduler.machine().waitingThreads("file-meter");
+        Executor thread = task -> scheduler.machine().newThread("file-meter", task).start();
         return new PeriodicTask(
                 "file-measuring", PERIOD_MILLIS, scheduler, () -> CompletableFuture.runAsync(this::measure, thread));
     }

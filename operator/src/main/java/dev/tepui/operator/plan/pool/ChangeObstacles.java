@@ -1,12 +1,15 @@
 package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.text.Shell;
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +22,12 @@ import java.util.stream.Stream;
 /** Describes what a change of members waits for, and what a user can do about it. Pure. */
 record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Instant now) {
     static final String AWAITING_LEADERS = "Waiting for the leaders of all groups to confirm their members.";
+
+    /** Kubernetes sets it on a PVC once a provisioner has to create the volume. */
+    private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
+
+    /** The taints and resources in the scheduler's message, which can have any name. */
+    private static final Pattern NAMES = Pattern.compile("\\{[^}]*}|Insufficient \\S+");
 
     /** The scheduler's reasons for a pod whose volume cannot be provided. */
     private static final Pattern ABOUT_VOLUMES = Pattern.compile("(?i)volume|storage");
@@ -68,9 +77,9 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
 
     /** Fewer copies help only if the stand-in lacks a node. Without a volume for it, the member would get none. */
     boolean lacksNodeForStandIn() {
-        MemberPod standIn =
-                observed.pods().get(Member.podOf(PoolShape.of(observed.pool()).standInHost()));
-        return standIn != null && standIn.homeless() && !lacksVolume(standIn);
+        String name = Member.podOf(PoolShape.of(observed.pool()).standInHost());
+        MemberPod standIn = observed.pods().get(name);
+        return standIn != null && standIn.homeless() && !lacksVolume(name);
     }
 
     private String roomAdvice(List<Member> missing) {
@@ -84,10 +93,20 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
                 : "";
     }
 
-    private static boolean lacksVolume(MemberPod pod) {
-        return pod.homeless()
-                && pod.trouble()
-                        .map(sentence -> sentence.substring(sentence.indexOf(' ')))
+    /**
+     * The PVC shows whether it has a volume or waits for a provisioner. Otherwise it looks the same without a node as
+     * without a static volume or a class, and only the scheduler knows which is missing.
+     */
+    private boolean lacksVolume(String name) {
+        MemberPod pod = observed.pods().get(name);
+        Optional<PersistentVolumeClaim> claim = Optional.ofNullable(observed.claims().get(VolumeLabels.claimOf(name)))
+                .filter(found -> !found.isMarkedForDeletion() && !new VolumeGoal(observed).isOutdated(found));
+        if (!pod.homeless() || claim.flatMap(DataVolume::capacityOf).isPresent()) {
+            return false;
+        }
+        return claim.filter(found -> found.getMetadata().getAnnotations().containsKey(PROVISIONER)).isPresent()
+                || pod.trouble()
+                        .map(sentence -> NAMES.matcher(sentence.substring(sentence.indexOf(' '))).replaceAll(""))
                         .filter(ABOUT_VOLUMES.asPredicate())
                         .isPresent();
     }
@@ -116,7 +135,7 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
         List<String> sentences = new ArrayList<>(observed.troubles());
         sentences.addAll(stuckPods(observed.pods().keySet()));
         List<String> pending = MissingVolumes.of(observed);
-        if (!pending.isEmpty() && observed.pods().values().stream().anyMatch(ChangeObstacles::lacksVolume)) {
+        if (!pending.isEmpty() && observed.pods().keySet().stream().anyMatch(this::lacksVolume)) {
             new VolumeGoal(observed).shortage(0).ifPresent(sentences::add);
             sentences.addAll(pending);
             sentences.add("Check that the class exists and has a volume in each of these zones, or revert the change.");

@@ -7,6 +7,7 @@ import dev.tepui.operator.desired.SpecField;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.observe.MemberRoom;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
 import java.time.Duration;
@@ -88,12 +89,18 @@ public record DesiredCells(int cells, String reason) {
                 .toList();
     }
 
-    /** Members without a CPU limit can already use all of their nodes, so more members on them would only cost. */
+    /**
+     * More members only cost if the present ones already use all of their nodes. Their measurements decide, because
+     * admission may add a limit that the spec does not show.
+     */
     private static int cellsForNodes(ObservedPool observed) {
-        boolean hasLimit = observed.pool().getSpec().getResources().getLimits().containsKey("cpu");
+        boolean gainsCpus = observed.pool().getSpec().getResources().getLimits().containsKey("cpu")
+                || observed.statuses().stream()
+                        .filter(member -> member.load() != null)
+                        .allMatch(member -> new MemberRoom(observed, member).leavesCpusIdle());
         return observed.growth()
                 .steadyNodes()
-                .filter(any -> !hasLimit)
+                .filter(any -> !gainsCpus)
                 .map(cluster ->
                         cluster.nodes() / PoolShape.of(observed.pool()).zones().size())
                 .orElse(Integer.MAX_VALUE);

@@ -1,13 +1,15 @@
 package dev.tepui.operator.plan.pool;
 
-import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.crd.v1alpha1.PoolStorageStatus;
+import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
+import dev.tepui.operator.observe.MemberRoom;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.VolumeSupply;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -38,9 +40,19 @@ record VolumeGoal(ObservedPool observed) {
         return isSizeDecreased() && fits();
     }
 
+    /** Whether the pool still wants what a PVC requests. A decreased size withdraws an unfinished expansion. */
+    boolean keepsRequest(PersistentVolumeClaim claim) {
+        return !isSizeBelowRecord()
+                && Optional.ofNullable(observed.pool().getStatus())
+                        .map(StoragePoolStatus::getStorage)
+                        .map(PoolStorageStatus::size)
+                        .filter(wanted -> VolumeSizePlan.isLess(wanted, VolumeSizePlan.requested(claim)))
+                        .isEmpty();
+    }
+
     /** Why the volumes do not get the size in the spec. */
     Optional<String> obstacle() {
-        return isSizeDecreased() && !fits()
+        return isSizeDecreased() && !fits() && holdsForAny(this::isLarger)
                 ? Optional.of("The volumes cannot shrink to " + spec().size()
                         + ", because a member's data would fill more than " + USED_PERCENT_MAX
                         + "% of that. Set spec.storage.size to " + appliedSize() + " again, or delete data.")
@@ -162,7 +174,7 @@ record VolumeGoal(ObservedPool observed) {
 
     private Optional<Quantity> recordedSize() {
         Stream<Quantity> missed = spec().growth() == null && holdsForAny(claim -> !isLarger(claim))
-                ? returning().map(VolumeSizePlan::requested)
+                ? returning().map(VolumeSizePlan::granted)
                 : Stream.empty();
         return Stream.concat(recorded().map(PoolMembership::size).stream(), missed)
                 .max(Comparator.naturalOrder());
@@ -173,14 +185,22 @@ record VolumeGoal(ObservedPool observed) {
     }
 
     private boolean isSizeDecreased() {
+        return isSizeBelowRecord() && !holdsForAll(claim -> !isLarger(claim) && !mayBecomeLarger(claim));
+    }
+
+    private boolean isSizeBelowRecord() {
         return recordedSize()
-                        .filter(applied -> VolumeSizePlan.isLess(spec().size(), applied))
-                        .isPresent()
-                && !holdsForAll(claim -> !isLarger(claim));
+                .filter(applied -> VolumeSizePlan.isLess(spec().size(), applied))
+                .isPresent();
     }
 
     private boolean isLarger(PersistentVolumeClaim claim) {
-        return VolumeSizePlan.isLess(spec().size(), VolumeSizePlan.requested(claim));
+        return VolumeSizePlan.isLess(spec().size(), VolumeSizePlan.granted(claim));
+    }
+
+    /** A failed expansion may still succeed. Volumes that expand automatically may exceed the spec anyway. */
+    private boolean mayBecomeLarger(PersistentVolumeClaim claim) {
+        return spec().growth() == null && VolumeSizePlan.isLess(spec().size(), VolumeSizePlan.requested(claim));
     }
 
     /** A PVC that is missing may be recreated from an outdated template. */
@@ -194,8 +214,7 @@ record VolumeGoal(ObservedPool observed) {
         int percent = PoolShape.of(observed.pool()).isChanging() ? USED_PERCENT_MAX_WHILE_COPYING : USED_PERCENT_MAX;
         double limit = spec().size().getNumericalAmount().doubleValue() * percent / 100;
         return observed.statuses().stream()
-                .map(NodeStatus::disk)
-                .allMatch(disk -> disk == null || disk.totalBytes() - disk.freeBytes() <= limit);
+                .allMatch(member -> new MemberRoom(observed, member).neededBytes() <= limit);
     }
 
     private Optional<PoolMembership> recorded() {

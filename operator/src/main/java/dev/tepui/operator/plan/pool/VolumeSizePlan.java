@@ -1,7 +1,5 @@
 package dev.tepui.operator.plan.pool;
 
-import dev.tepui.admin.NodeStatus;
-import dev.tepui.crd.v1alpha1.PoolAutoscaling;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
 import dev.tepui.operator.observe.DataVolume;
@@ -25,7 +23,7 @@ import java.util.Optional;
  * about the others.
  *
  * @param size the desired size of every volume
- * @param expand the patches to apply to PVCs that request less
+ * @param expand the patches to apply to PVCs that request less, or whose larger request is withdrawn
  * @param expanding the sorted names of the PVCs whose volume is still smaller
  * @param waitsFor the cluster's message about volumes that it cannot expand yet; usually empty
  */
@@ -44,18 +42,19 @@ public record VolumeSizePlan(
         List<PersistentVolumeClaim> claims = observed.claims().values().stream()
                 .filter(VolumeSizePlan::isBound)
                 .toList();
-        Quantity size = new VolumeGoal(observed).shrinks()
-                ? observed.pool().getSpec().getStorage().size()
-                : size(observed, claims);
-        List<PersistentVolumeClaim> smaller = claims.stream()
-                .filter(claim -> isLess(requested(claim), size))
+        VolumeGoal goal = new VolumeGoal(observed);
+        Quantity size = goal.shrinks() ? observed.pool().getSpec().getStorage().size() : size(observed, goal, claims);
+        // Kubernetes lets a request decrease only while it stays above the capacity.
+        List<PersistentVolumeClaim> patches = claims.stream()
+                .filter(claim ->
+                        isLess(requested(claim), size) || isLess(size, requested(claim)) && isExpanding(claim, size))
                 .map(claim -> expanded(claim, size))
                 .toList();
         List<PersistentVolumeClaim> expanding =
                 claims.stream().filter(claim -> isExpanding(claim, size)).toList();
         return new VolumeSizePlan(
                 size,
-                smaller,
+                patches,
                 expanding.stream().map(claim -> claim.getMetadata().getName()).toList(),
                 expanding.stream().flatMap(claim -> message(claim).stream()).findFirst());
     }
@@ -65,11 +64,12 @@ public record VolumeSizePlan(
         return growthOrNull != null && isLess(size, growthOrNull.limit());
     }
 
-    private static Quantity size(ObservedPool observed, List<PersistentVolumeClaim> claims) {
+    private static Quantity size(ObservedPool observed, VolumeGoal goal, List<PersistentVolumeClaim> claims) {
         PoolStorage storage = observed.pool().getSpec().getStorage();
         Quantity size = storage.size();
         for (PersistentVolumeClaim claim : claims) {
-            size = isLess(size, requested(claim)) ? requested(claim) : size;
+            Quantity kept = goal.keepsRequest(claim) ? requested(claim) : granted(claim);
+            size = isLess(size, kept) ? kept : size;
         }
         Quantity largest = size;
         PoolStorageGrowth growth = storage.growth();
@@ -80,21 +80,12 @@ public record VolumeSizePlan(
                 && settled
                 && isLess(largest, growth.limit())
                 && observed.statuses().stream()
-                        .filter(node -> !PoolAutoscaling.isSelfManaged(observed.pool())
-                                || !new MemberRoom(observed, node).sharesDisk())
-                        .anyMatch(node -> isFull(node.disk(), growth.atUsedPercent()));
+                        .anyMatch(node -> new MemberRoom(observed, node).needsExpansion(growth.atUsedPercent()));
         return grows ? next(largest, growth) : largest;
     }
 
     private static boolean isBound(PersistentVolumeClaim claim) {
         return claim.getStatus() != null && BOUND.equals(claim.getStatus().getPhase());
-    }
-
-    private static boolean isFull(NodeStatus.Disk disk, int percent) {
-        return disk != null
-                && disk.totalBytes() > 0
-                && (disk.totalBytes() - disk.freeBytes() - disk.keptBytes()) / (double) disk.totalBytes() * 100
-                        >= percent;
     }
 
     private static Quantity next(Quantity size, PoolStorageGrowth growth) {
@@ -144,6 +135,13 @@ public record VolumeSizePlan(
     static Quantity requested(PersistentVolumeClaim claim) {
         Map<String, Quantity> requests = claim.getSpec().getResources().getRequests();
         return requests.get(STORAGE);
+    }
+
+    /** The part of its request that a PVC has received. An unbound PVC will receive all of it. */
+    static Quantity granted(PersistentVolumeClaim claim) {
+        return DataVolume.capacityOf(claim)
+                .filter(capacity -> isLess(capacity, requested(claim)))
+                .orElse(requested(claim));
     }
 
     static boolean isLess(Quantity one, Quantity other) {

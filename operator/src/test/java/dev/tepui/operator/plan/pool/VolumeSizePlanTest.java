@@ -101,6 +101,22 @@ class VolumeSizePlanTest {
     }
 
     @Test
+    void shouldExpandALowVolumeWhoseFileSystemHasMuchOverhead() {
+        has("a", "10Gi", "10Gi");
+        reportsDisk("a", new NodeStatus.Disk(100, 9, true, null, 0, 70L));
+
+        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("14Gi"), 89, 25)).expand()).hasSize(1);
+    }
+
+    @Test
+    void shouldStopExpandingAFileSystemThatIgnoresItsPvc() {
+        has("data-a", "23Gi", "23Gi");
+        reportsDisk("a", new NodeStatus.Disk(15L << 30, 2L << 30, false, null, 0, 12L << 30));
+
+        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("100Gi"), 60, 50)).expand()).isEmpty();
+    }
+
+    @Test
     void shouldLeaveVolumesOfTheRightSizeAlone() {
         has("a", "10Gi", "10Gi");
         has("b", "10240Mi", "11Gi");
