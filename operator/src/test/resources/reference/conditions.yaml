@@ -539,6 +539,10 @@ reasons:
     Table: Ready=False, Reconciling=True, RestoredInPlace=False, ACK.ResourceSynced=False
     action: Wait; `status.restoreSummary` or `status.restoreInPlace` reports the progress.
     see: backups.md#restore
+  RestoreStalled:
+    Table: Ready=False, Reconciling=True, RestoredInPlace=False, ACK.ResourceSynced=False
+    action: Fix the cause in the message; the restore resumes automatically.
+    see: backups.md#restore
   Restored:
     Table: RestoredInPlace=True
     action: None.

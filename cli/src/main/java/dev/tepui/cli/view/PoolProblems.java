@@ -42,6 +42,7 @@ final class PoolProblems {
                     ConditionType.DATA_DAMAGED,
                     ConditionType.CREDENTIALS_INVALID,
                     ConditionType.INDEXES_BEHIND,
+                    ConditionType.QUOTA_EXCEEDED,
                     ConditionType.TERMINAL)
             .map(ConditionType::value)
             .collect(Collectors.toSet());
@@ -58,18 +59,21 @@ final class PoolProblems {
                     ConditionReason.TABLE_ID_MISMATCH,
                     ConditionReason.CREATING,
                     ConditionReason.UPDATING,
+                    ConditionReason.DELETING,
                     ConditionReason.BACKFILLING,
-                    ConditionReason.RESTORING,
-                    ConditionReason.COPYING,
-                    ConditionReason.VERIFYING,
                     ConditionReason.ENCRYPTING_FILES,
                     ConditionReason.LOAD_UNKNOWN)
             .map(ConditionReason::value)
             .collect(Collectors.toSet());
 
-    /** A Table is not Ready during these phases of a healthy migration, which can take days. */
-    private static final Set<String> MIGRATING =
-            Set.of(ConditionReason.COPYING.value(), ConditionReason.VERIFYING.value());
+    /** Healthy work during which a Table is not Ready, and which can take days. A failure has another reason. */
+    private static final Set<String> IN_PROGRESS = Stream.of(
+                    ConditionReason.RESTORING,
+                    ConditionReason.WAITING_FOR_REPLICAS,
+                    ConditionReason.COPYING,
+                    ConditionReason.VERIFYING)
+            .map(ConditionReason::value)
+            .collect(Collectors.toSet());
 
     private PoolProblems() {}
 
@@ -131,8 +135,11 @@ final class PoolProblems {
     }
 
     private static boolean isProblem(Condition condition) {
+        if (IN_PROGRESS.contains(condition.getReason())) {
+            return false;
+        }
         if (ConditionType.READY.value().equals(condition.getType())) {
-            return !Conditions.isTrue(condition) && !MIGRATING.contains(condition.getReason())
+            return !Conditions.isTrue(condition)
                     || ConditionReason.DEGRADED.value().equals(condition.getReason());
         }
         return !INFORMATIONAL.contains(condition.getType())
@@ -165,11 +172,20 @@ final class PoolProblems {
             problems.add(alert(resource, "TepuiDiskFailing", "The volume has been damaged repeatedly."));
         }
         if (member.diskUsedBytes() != null && member.diskUsedBytes() > DISK_USED_MAX * member.diskTotalBytes()) {
-            problems.add(alert(resource, "TepuiDiskFillsUp", "The volume has less than 15% free space."));
+            problems.add(alert(
+                    resource, "TepuiDiskFillsUp", "The volume has less than 15% free space." + otherData(member)));
         }
         if (metrics.by("group", "tepui_raft_lag_entries").values().stream().anyMatch(lag -> lag > LAG_MAX_ENTRIES)) {
             problems.add(alert(resource, "TepuiReplicaLags", "A replica has more than 10,000 entries to apply."));
         }
+    }
+
+    /** A sentence after a space, if most of the used space is not the member's. */
+    private static String otherData(Member member) {
+        return member.dataBytes() == null || 2 * member.dataBytes() >= member.diskUsedBytes()
+                ? ""
+                : " Other data takes " + TextTable.bytes(member.diskUsedBytes() - member.dataBytes())
+                        + " of its disk, so free space there.";
     }
 
     private static Problem alert(String resource, String alert, String message) {

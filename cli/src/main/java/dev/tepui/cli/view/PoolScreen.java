@@ -73,7 +73,7 @@ public final class PoolScreen {
 
     private static String members(List<Member> members) {
         TextTable table =
-                new TextTable().row("MEMBER", "ZONE", "STATE", "RESTARTS", "VERSION", "LEADERS", "LAG", "DISK", "NODE");
+                new TextTable().row("MEMBER", "ZONE", "STATE", "RESTARTS", "VERSION", "LEADERS", "LAG", "DATA", "DISK", "NODE");
         for (Member member : members) {
             table.row(
                     member.name(),
@@ -83,6 +83,7 @@ public final class PoolScreen {
                     member.version(),
                     member.leaders(),
                     member.lagEntries(),
+                    TextTable.bytes(member.dataBytes()),
                     member.diskUsedBytes() == null
                             ? null
                             : Math.round(100.0 * member.diskUsedBytes() / member.diskTotalBytes()) + "% of "

@@ -67,6 +67,8 @@ public record PoolView(
      * @param leaders the number of groups that it leads, including the catalogue
      * @param lagEntries the most Raft log entries that one of its replicas is behind the group's commit index; null
      *     while a replica is being rebuilt
+     * @param dataBytes the size of its own files
+     * @param diskUsedBytes the used space of its file system, which it may share with other data
      */
     public record Member(
             String name,
@@ -77,6 +79,7 @@ public record PoolView(
             String version,
             Integer leaders,
             Long lagEntries,
+            Long dataBytes,
             Long diskUsedBytes,
             Long diskTotalBytes) {}
 
@@ -180,6 +183,7 @@ public record PoolView(
                         .orElse(null),
                 metrics.map(known -> known.ledGroups().size()).orElse(null),
                 metrics.flatMap(known -> lag(known, committed)).orElse(null),
+                metrics.flatMap(known -> known.min("tepui_disk_own_bytes")).orElse(null),
                 total.flatMap(bytes -> free.map(unused -> bytes - unused)).orElse(null),
                 total.orElse(null));
     }

@@ -106,13 +106,24 @@ class ScreensTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Copying, 0", "Verifying, 0", "SourceUnreachable, 1"})
-    void shouldReportOnlyAFailingMigrationAsAProblem(String reason, int problems) {
+    @CsvSource({
+        "Ready, False, Copying, 0",
+        "Ready, False, Verifying, 0",
+        "Ready, False, SourceUnreachable, 1",
+        "Ready, False, WaitingForReplicas, 0",
+        "IndexesActive, False, Deleting, 0",
+        "Ready, False, Restoring, 0",
+        "Ready, False, RestoreStalled, 1",
+        "RestoredInPlace, False, Restoring, 0",
+        "RestoredInPlace, False, RestoreStalled, 1",
+        "QuotaExceeded, True, StorageQuotaReached, 1"
+    })
+    void shouldReportOnlyFailingWorkAsAProblem(String type, String status, String reason, int problems) {
         Table carts = migrating("carts", "Copying");
         carts.getStatus()
                 .setConditions(List.of(new ConditionBuilder()
-                        .withType("Ready")
-                        .withStatus("False")
+                        .withType(type)
+                        .withStatus(status)
                         .withReason(reason)
                         .build()));
 
@@ -205,6 +216,7 @@ class ScreensTest {
                 tepui_build_info{version="0.1.0",} 1.0
                 tepui_disk_total_bytes 1.073741824E10
                 tepui_disk_free_bytes 8.0E9
+                tepui_disk_own_bytes 2.5E9
                 tepui_vector_memory_bytes NaN
                 tepui_certificate_expiry_seconds{use="api",} 2.592E7
                 tepui_raft_role{group="0",role="LEADER",} %d.0

@@ -157,6 +157,7 @@ class KubectlPluginTest {
         assertThat(status.path("incomplete")).isEmpty();
         assertThat(status.path("members")).hasSize(3).allSatisfy(member -> {
             assertThat(member.path("state").asText()).isEqualTo("Ready");
+            assertThat(member.path("dataBytes").asLong()).isPositive();
             assertThat(member.path("diskTotalBytes").asLong()).isPositive();
             assertThat(member.path("lagEntries").isNumber()).isTrue();
             assertThat(member.path("version").asText()).matches("\\d+\\.\\d+.*");

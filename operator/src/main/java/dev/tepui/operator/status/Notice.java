@@ -45,6 +45,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.STRANGERS_PASS,
                     ConditionReason.NOBODY_LOOKS,
                     ConditionReason.NAME_IN_USE,
+                    ConditionReason.RESTORE_STALLED,
                     ConditionReason.REJECTED,
                     ConditionReason.DELETION_PROTECTED,
                     ConditionReason.UNKNOWN_DELETION_POLICY,

@@ -166,6 +166,12 @@ final class RecoveryStatusOf {
                         : "The table is being restored, but the restore is stalled: " + restore.failure());
     }
 
+    static ConditionReason reasonOf(TableState.Restore restoreOrNull) {
+        return restoreOrNull == null || restoreOrNull.failure() == null
+                ? ConditionReason.RESTORING
+                : ConditionReason.RESTORE_STALLED;
+    }
+
     private static String describe(JsonNode source) {
         if (source.has("tableName")) {
             String time = source.has("time")

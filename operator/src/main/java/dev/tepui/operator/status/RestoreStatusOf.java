@@ -104,7 +104,7 @@ public final class RestoreStatusOf {
         Staged staged = state.restoreInPlace().staged();
         Last last = state.restoreInPlace().last();
         if (staged != null) {
-            return Optional.of(Fact.isFalse(TYPE, ConditionReason.RESTORING, progress(staged)));
+            return Optional.of(Fact.isFalse(TYPE, RecoveryStatusOf.reasonOf(staged.restore()), progress(staged)));
         }
         if (last != null && !last.serving()) {
             return Optional.of(Fact.isFalse(

@@ -333,7 +333,7 @@ public final class TableStatusOf {
 
     private static Fact notYetActive(ConditionType type, Fact.Truth truth, TableState state) {
         return RecoveryStatusOf.restoring(state)
-                .map(message -> new Fact(type, truth, ConditionReason.RESTORING, message))
+                .map(message -> new Fact(type, truth, RecoveryStatusOf.reasonOf(state.restore()), message))
                 .or(() -> ReplicaStatusOf.awaited(state)
                         .map(message -> new Fact(type, truth, ConditionReason.WAITING_FOR_REPLICAS, message)))
                 .orElseGet(() -> new Fact(type, truth, ConditionReason.CREATING, BEING_CREATED));

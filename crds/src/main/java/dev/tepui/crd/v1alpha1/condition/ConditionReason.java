@@ -308,6 +308,8 @@ public enum ConditionReason {
     WAITING_FOR_REPLICAS("WaitingForReplicas"),
     /** The table is being filled with the items of a backup, of another table or of an import. */
     RESTORING("Restoring"),
+    /** The pool cannot load the items of a restore or an import, and retries; the message gives the reason. */
+    RESTORE_STALLED("RestoreStalled"),
     /** The table serves the items that {@code restoreInPlace} asked for. */
     RESTORED("Restored"),
     /** {@code restoreInPlace} has no effect, because its {@code tableID} is not the table's current ID. */
