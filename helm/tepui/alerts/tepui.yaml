@@ -291,8 +291,8 @@ groups:
             The volume of member {{ $labels.namespace }}/{{ $labels.pod }} has {{ $value | humanize1024 }}B of free
             space
           description: >-
-            Less than 15% of the volume is free. Automatic expansion is disabled or has reached its limit. Expand the
-            volumes.
+            Less than 15% of the volume is free. Expand the volumes, unless kubectl tepui status reports that other
+            data fills the disk.
           runbook_url: "docs/monitoring.md#tepuidiskfillsup"
       - alert: TepuiDiskAlmostFull
         expr: tepui_disk_low == 1
@@ -302,8 +302,8 @@ groups:
         annotations:
           summary: The volume of member {{ $labels.namespace }}/{{ $labels.pod }} is almost full
           description: >-
-            A replication group rejects writes that add data if a majority of its members is low on space. Expand the
-            volumes now.
+            A replication group rejects writes that add data if a majority of its members is low on space. The condition
+            StorageLow reports whether to expand the volumes or to remove other data from the disk.
           runbook_url: "docs/monitoring.md#tepuidiskalmostfull"
       - alert: TepuiBlockCacheTooSmall
         expr: tepui_store_needed_memory_bytes and tepui_store_index_bytes > tepui_store_index_capacity_bytes
@@ -738,10 +738,16 @@ groups:
           sum by (namespace, units) (
             label_replace(table:tepui_provisioned_units:max, "namespace", "$1", "table", "(.+)/.+")
           )
+      # Around a change of its leader, a group is scraped twice or not at all. Earlier releases have no label for it.
       - record: namespace:tepui_stored_bytes:sum
         expr: |
           sum by (namespace) (
-            label_replace({__name__=~"tepui_table_bytes|tepui_index_bytes"}, "namespace", "$1", "table", "(.+)/.+")
+            label_replace(
+              max by (__name__, namespace, tepui_dev_pool, table, index, group) (
+                last_over_time({__name__=~"tepui_table_bytes|tepui_index_bytes", group!=""}[2m])
+              ) or {__name__=~"tepui_table_bytes|tepui_index_bytes", group=""},
+              "namespace", "$1", "table", "(.+)/.+"
+            )
           )
       - record: namespace:tepui_requests:rate5m
         expr: |

@@ -609,7 +609,7 @@ tests:
           - exp_labels: {severity: warning, namespace: shop, pod: default-a-0}
             exp_annotations:
               summary: The volume of member shop/default-a-0 has 1GiB of free space
-              description: Less than 15% of the volume is free. Automatic expansion is disabled or has reached its limit. Expand the volumes.
+              description: Less than 15% of the volume is free. Expand the volumes, unless kubectl tepui status reports that other data fills the disk.
               runbook_url: docs/monitoring.md#tepuidiskfillsup
       - eval_time: 22m
         alertname: TepuiDiskAlmostFull
@@ -617,7 +617,7 @@ tests:
           - exp_labels: {severity: critical, namespace: shop, pod: default-a-0}
             exp_annotations:
               summary: The volume of member shop/default-a-0 is almost full
-              description: A replication group rejects writes that add data if a majority of its members is low on space. Expand the volumes now.
+              description: A replication group rejects writes that add data if a majority of its members is low on space. The condition StorageLow reports whether to expand the volumes or to remove other data from the disk.
               runbook_url: docs/monitoring.md#tepuidiskalmostfull
 
   - name: a slow disk that stalls
@@ -1254,9 +1254,12 @@ tests:
         values: 7x20
       - series: tepui_max_read_units{namespace="shop", tepui_dev_pool="default", pod="default-b-0", table="orders", index=""}
         values: 400x20
-      - series: tepui_table_bytes{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="*"}
+      - series: tepui_table_bytes{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="*", group="0"}
         values: 1000x20
-      - series: tepui_index_bytes{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="*", index=""}
+      # The group's previous leader.
+      - series: tepui_table_bytes{namespace="shop", tepui_dev_pool="default", pod="default-b-0", table="*", group="0"}
+        values: 1000x10 stale
+      - series: tepui_index_bytes{namespace="shop", tepui_dev_pool="default", pod="default-a-0", table="*", index="", group="0"}
         values: 200x20
       - series: tepui_requests_total{namespace="shop", tepui_dev_pool="default", pod="default-a-0", operation="PutItem", table="orders", result="OK"}
         values: 0+60x20

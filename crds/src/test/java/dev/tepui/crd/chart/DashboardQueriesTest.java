@@ -104,6 +104,21 @@ class DashboardQueriesTest {
     }
 
     @Test
+    void shouldCountEachGroupOnceWhileItsLeaderChanges() throws Exception {
+        for (String metric : List.of("tepui_table_items", "tepui_table_bytes")) {
+            String scrapedTwice = metric + "{table='orders',group='0'} ";
+            String notScraped = metric + "{table='orders',group='1'} ";
+            scrapeMember("a", List.of(scrapedTwice + "100x17", notScraped + "20x16,stale"));
+            scrapeMember("b", List.of(scrapedTwice + "_x17,100x3", notScraped + "_x18,20x2"));
+            scrapeMember("c", List.of(metric + "{table='orders'} 3x20"));
+        }
+
+        expect(Panel.named("table: Item count").query(), Map.of("{}", 123));
+        expect(Panel.named("table: Table size").query(), Map.of("{}", 123));
+        evaluate();
+    }
+
+    @Test
     void shouldShowAWriteStallThatHasNotEnded() throws Exception {
         scrapeMember("a", List.of("tepui_store_writes_stopped{} 1x20", "tepui_store_write_stall_seconds_total{} 0x20"));
         scrapeMember(
@@ -152,7 +167,7 @@ class DashboardQueriesTest {
         scrape(MEMBERS, "shop", "default-" + zone + "-0", lines);
     }
 
-    /** Adds input series, each given as {@code name{labels} values}, with the target labels of a job in the manual. */
+    /** Adds input series, given as {@code name{labels} value,value}, with the target labels of a job in the manual. */
     private void scrape(String job, String namespace, String pod, List<String> lines) throws IOException {
         Map<String, String> discovered = Map.of(
                 "__meta_kubernetes_namespace",
@@ -175,8 +190,8 @@ class DashboardQueriesTest {
         }
         for (String line : lines) {
             int end = line.lastIndexOf(' ');
-            series.add(
-                    Map.of("series", line.substring(0, end).replace("{", labels), "values", line.substring(end + 1)));
+            String values = line.substring(end + 1).replace(',', ' ');
+            series.add(Map.of("series", line.substring(0, end).replace("{", labels), "values", values));
         }
     }
 

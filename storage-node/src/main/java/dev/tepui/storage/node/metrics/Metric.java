@@ -153,19 +153,22 @@ public enum Metric {
             "index"),
     TABLE_ITEMS(
             "tepui_table_items",
-            "Items of a table in the replication groups that this member leads. The sum over all members"
-                    + " is what DescribeTable returns.",
-            "table"),
+            "Items of a table in a replication group that this member leads. Sum the maximum of each group to"
+                    + " get what DescribeTable returns.",
+            "table",
+            "group"),
     TABLE_BYTES(
             "tepui_table_bytes",
-            "Size of a table's items in the replication groups that this member leads. The sum over all"
-                    + " members is what DescribeTable returns.",
-            "table"),
+            "Size of a table's items in a replication group that this member leads. Sum the maximum of each"
+                    + " group to get what DescribeTable returns.",
+            "table",
+            "group"),
     INDEX_BYTES(
             "tepui_index_bytes",
-            "Size of a local or global secondary index in the replication groups that this member leads.",
+            "Size of a local or global secondary index in a replication group that this member leads.",
             "table",
-            "index"),
+            "index",
+            "group"),
     INDEX_BACKFILL_PERCENT(
             "tepui_index_backfill_percent",
             "Backfill progress of a new index in a replication group that this member leads. The mean over"

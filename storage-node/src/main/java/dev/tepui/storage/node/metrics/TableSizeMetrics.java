@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports table and index sizes at every scrape, for the groups that this node leads. The sum over all nodes is the
- * size of the table. Blocks on disk I/O.
+ * Exports table and index sizes at every scrape, for the groups that this node leads. Each group has its own series,
+ * because two scrapes around a change of its leader both report it. Blocks on disk I/O.
  */
 public final class TableSizeMetrics extends Collector {
     private static final Logger LOG = LoggerFactory.getLogger(TableSizeMetrics.class);
@@ -47,17 +47,18 @@ public final class TableSizeMetrics extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         GaugeMetricFamily backfills = family(Metric.INDEX_BACKFILL_PERCENT);
-        Map<String, ReadReply.StatisticsAre> sizes = new HashMap<>();
+        Map<List<String>, ReadReply.StatisticsAre> sizes = new HashMap<>();
         Map<List<String>, ReadReply.StatisticsAre> indexes = new HashMap<>();
         try {
             for (int group : led()) {
+                String ofGroup = String.valueOf(group);
                 int tables = 0;
                 for (Table table : sources.catalogue().get().tables().values()) {
                     String label = tables++ < TableLabels.TABLES_MAX ? table.name() : TableLabels.others(table.name());
-                    sizes.merge(label, statistics(group, table.number()), ReadReply.StatisticsAre::plus);
+                    sizes.merge(List.of(label, ofGroup), statistics(group, table.number()), ReadReply.StatisticsAre::plus);
                     indexes(table)
                             .forEach((index, number) -> indexes.merge(
-                                    List.of(label, TableLabels.isTableName(label) ? index : ""),
+                                    List.of(label, TableLabels.isTableName(label) ? index : "", ofGroup),
                                     statistics(group, number),
                                     ReadReply.StatisticsAre::plus));
                     addBackfills(backfills, group, table);
@@ -70,10 +71,10 @@ public final class TableSizeMetrics extends Collector {
         }
         GaugeMetricFamily items = family(Metric.TABLE_ITEMS);
         GaugeMetricFamily bytes = family(Metric.TABLE_BYTES);
-        sizes.forEach((table, sum) -> {
+        sizes.forEach((labels, sum) -> {
             ReadReply.StatisticsAre size = sum.clampedToZero();
-            items.addMetric(List.of(table), size.itemCount());
-            bytes.addMetric(List.of(table), size.sizeBytes());
+            items.addMetric(labels, size.itemCount());
+            bytes.addMetric(labels, size.sizeBytes());
         });
         GaugeMetricFamily indexBytes = family(Metric.INDEX_BYTES);
         indexes.forEach((labels, sum) ->

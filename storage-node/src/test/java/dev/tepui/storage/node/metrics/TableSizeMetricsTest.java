@@ -12,6 +12,8 @@ import dev.tepui.storage.pool.placement.LocalReplicas;
 import io.prometheus.client.CollectorRegistry;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,24 +82,32 @@ class TableSizeMetricsTest {
         return value == null ? -1 : value;
     }
 
+    /** The sum over all groups. */
+    private double total(Metric metric, String... values) {
+        return IntStream.range(0, pool.count())
+                .mapToObj(group -> Stream.concat(Stream.of(values), Stream.of(String.valueOf(group))))
+                .mapToDouble(labels -> Math.max(0, sample(metric, labels.toArray(String[]::new))))
+                .sum();
+    }
+
     @Test
     void shouldReportItemsAndBytesOfTheGroupsThatTheNodeLeads() {
         fill();
-        assertThat(sample(Metric.TABLE_ITEMS, "orders")).isEqualTo(ITEMS);
-        assertThat(sample(Metric.TABLE_BYTES, "orders")).isEqualTo(4.0 * ITEMS);
+        assertThat(total(Metric.TABLE_ITEMS, "orders")).isEqualTo(ITEMS);
+        assertThat(total(Metric.TABLE_BYTES, "orders")).isEqualTo(4.0 * ITEMS);
 
         leads = group -> group == 0;
-        double here = sample(Metric.TABLE_ITEMS, "orders");
+        double here = sample(Metric.TABLE_ITEMS, "orders", "0");
         leads = group -> group != 0;
         assertThat(here).isBetween(1.0, ITEMS - 1.0);
-        assertThat(sample(Metric.TABLE_ITEMS, "orders")).isEqualTo(ITEMS - here);
+        assertThat(total(Metric.TABLE_ITEMS, "orders")).isEqualTo(ITEMS - here);
     }
 
     @Test
     void shouldForgetATableThatIsDropped() {
         fill();
         pool.remove("orders");
-        assertThat(sample(Metric.TABLE_ITEMS, "orders")).isEqualTo(-1);
+        assertThat(sample(Metric.TABLE_ITEMS, "orders", "0")).isEqualTo(-1);
     }
 
     @Test
@@ -121,6 +131,6 @@ class TableSizeMetricsTest {
                 {"TableName":"orders","AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
                  "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"again",
                    "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}],"Projection":{"ProjectionType":"ALL"}}}]}""");
-        assertThat(sample(Metric.INDEX_BYTES, "orders", "again")).isEqualTo(4.0 * ITEMS);
+        assertThat(total(Metric.INDEX_BYTES, "orders", "again")).isEqualTo(4.0 * ITEMS);
     }
 }
