@@ -61,6 +61,7 @@ final class PoolProblems {
                     ConditionReason.UPDATING,
                     ConditionReason.DELETING,
                     ConditionReason.BACKFILLING,
+                    ConditionReason.RECOVERY_STARTING,
                     ConditionReason.ENCRYPTING_FILES,
                     ConditionReason.LOAD_UNKNOWN)
             .map(ConditionReason::value)

@@ -116,6 +116,7 @@ class ScreensTest {
         "Ready, False, RestoreStalled, 1",
         "RestoredInPlace, False, Restoring, 0",
         "RestoredInPlace, False, RestoreStalled, 1",
+        "PointInTimeRecoveryAvailable, False, RecoveryStarting, 0",
         "QuotaExceeded, True, StorageQuotaReached, 1"
     })
     void shouldReportOnlyFailingWorkAsAProblem(String type, String status, String reason, int problems) {
