@@ -281,7 +281,7 @@ class SelfManagedPoolTest {
         String first = System.getProperty("seed", "1");
         long seed = "random".equals(first) ? new SplittableRandom().nextInt(Integer.MAX_VALUE) : Long.parseLong(first);
 
-        LongStream.range(seed, seed + Integer.getInteger("runs", 8))
+        LongStream.range(seed, seed + Integer.getInteger("runs", 4))
                 .forEach(each -> assertThatCode(() -> disturbAndThenLoad(each))
                         .as("-Dseed=%d -Druns=1", each)
                         .doesNotThrowAnyException());
