@@ -101,11 +101,11 @@ class PoolLoadTest {
 
     @Test
     void shouldDiscountOnlyTheCpuThatAJobCanExplain() {
-        reports("a", "", LOAD_OF_A.replace("'refused'", "'jobCost':0.3,'refused'"));
-        reports("b", "", LOAD_OF_B.replace("'refused'", "'clientCost':0.1,'refused'"));
+        reports("a", "", LOAD_OF_A.replace("'refused':", "'jobCost':0.3,'refused':"));
+        reports("b", "", LOAD_OF_B.replace("'refused':", "'clientCost':0.1,'refused':"));
         assertThat(load().shares().processors()).as("a job on another member").isCloseTo(0.75 / 4, within(0.001));
 
-        reports("a", "", LOAD_OF_A.replace("'refused'", "'jobCost':0.001,'refused'"));
+        reports("a", "", LOAD_OF_A.replace("'refused':", "'jobCost':0.001,'refused':"));
         reports("b", "", LOAD_OF_B);
         assertThat(load().shares().processors()).as("load without an estimate").isGreaterThan(0.74);
     }
