@@ -5,7 +5,9 @@ import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.ExitCode;
 import dev.tepui.storage.node.Node;
 import dev.tepui.storage.node.NodeOpener;
+import dev.tepui.storage.node.egress.AddressPreference;
 import dev.tepui.storage.node.training.RequestWarmUp;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,6 +34,7 @@ public final class Main {
         // security property takes precedence over any JVM flag.
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         try {
+            AddressPreference.apply(Path.of("/proc/net"), System.getProperties());
             Configuration configuration = Configuration.from(System.getenv());
             configuration.egress().install();
             LOG.info(
