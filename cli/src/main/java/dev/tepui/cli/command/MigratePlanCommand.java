@@ -1,20 +1,26 @@
 package dev.tepui.cli.command;
 
 import dev.tepui.admin.text.Shell;
+import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
+import dev.tepui.cli.failure.FailureText;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.migration.Check;
 import dev.tepui.cli.migration.MigrationEstimate;
 import dev.tepui.cli.migration.MigrationManifest;
 import dev.tepui.cli.migration.ObservedSource;
+import dev.tepui.cli.migration.PitrCheck;
 import dev.tepui.cli.migration.SourceChecks;
 import dev.tepui.cli.migration.SourceClients;
 import dev.tepui.cli.migration.SourceCredentials;
 import dev.tepui.cli.migration.SourceInspector;
 import dev.tepui.crd.v1alpha1.MigrationSource;
+import dev.tepui.crd.v1alpha1.PoolReference;
+import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +103,9 @@ final class MigratePlanCommand implements Callable<Integer> {
         table.getSpec().setPoolRef(pool == null ? null : Names.reference(pool));
         table.setStatus(null);
         List<Check> checks = new ArrayList<>(SourceChecks.of(observed, awsOptions()));
+        if (observed.continuousBackups() != null) {
+            checks.add(checkPitr(plugin));
+        }
         checks.add(credentials.check());
 
         Terminal terminal =
@@ -110,6 +119,22 @@ final class MigratePlanCommand implements Callable<Integer> {
         return checks.stream().anyMatch(check -> check.result() == Check.Result.FAILED)
                 ? ExitCode.UNHEALTHY
                 : ExitCode.OK;
+    }
+
+    private Check checkPitr(Plugin plugin) {
+        String name = Objects.requireNonNullElse(pool, Names.DEFAULT_POOL);
+        PoolReference target = Names.reference(name);
+        try (Cluster cluster = plugin.openCluster()) {
+            return PitrCheck.of(
+                    name,
+                    cluster.client()
+                            .resources(StoragePool.class)
+                            .inNamespace(Objects.requireNonNullElse(target.namespace(), cluster.namespace()))
+                            .withName(target.name())
+                            .get());
+        } catch (CommandException | KubernetesClientException failure) {
+            return PitrCheck.ofUnreadablePool(name, FailureText.of(failure));
+        }
     }
 
     private SourceCredentials credentials(Plugin plugin, String secretName) {

@@ -39,9 +39,6 @@ public final class SourceChecks {
                     "The manifest has the current units, which Tepui enforces. If the source scales automatically, add"
                             + " spec.autoscaling."));
         }
-        if (observed.continuousBackups() != null) {
-            checks.add(new Check(Result.WARNING, "PITR", "The pool needs an object store for spec.continuousBackups."));
-        }
         return checks;
     }
 

@@ -54,6 +54,9 @@ class MigratePlanTest {
         proxy.start();
         url = "http://127.0.0.1:" + proxy.getAddress().getPort();
         kubernetes = new FakeKubernetes();
+        String pool = "apiVersion: tepui.dev/v1alpha1\nkind: StoragePool\nmetadata: {name: %s}\nspec: {%s}";
+        kubernetes.put("storagepools/main", pool.formatted("main", "objectStore: {s3: {bucket: backups}}"));
+        kubernetes.put("storagepools/default", pool.formatted("default", ""));
         Path profiles = Files.writeString(
                 directory.resolve("credentials"), "[prod]\naws_access_key_id = mine\naws_secret_access_key = s\n");
         System.setProperty("aws.sharedCredentialsFile", profiles.toString());
@@ -85,6 +88,21 @@ class MigratePlanTest {
         Golden.assertMatches("out-migration-plan.txt", result.err());
         assertThat(result.code()).isZero();
         assertThat(signer).contains("Credential=mine/", "/eu-west-1/");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -n other --pool shop/main | OK       PITR: The pool shop/main has an object store.
+            -n shop                   | WARNING  PITR: The pool default has no object store
+            --pool absent             | It does not exist yet.
+            --pool platform/shared    | Cannot check that the pool platform/shared has an object store
+            --context absent          | needs: The kubeconfig has no context absent.
+            """)
+    void shouldCheckTheObjectStoreOfTheTargetPool(String arguments, String message) {
+        Result result = plan("Orders_v2 --profile prod " + arguments);
+
+        assertThat(result.err()).contains(message);
+        assertThat(result.code()).isZero();
     }
 
     @Test
