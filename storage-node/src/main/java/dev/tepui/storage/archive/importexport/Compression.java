@@ -34,7 +34,7 @@ public enum Compression {
      * Returns the decompressed content. This method and the stream throw an IOException if the file has another format.
      */
     public InputStream open(InputStream file) throws IOException {
-        InputStream in = this == GZIP ? new GzipMemberStream(file) : new BufferedInputStream(file, BUFFER_BYTES);
+        InputStream in = new BufferedInputStream(file, BUFFER_BYTES);
         Compression actual = detect(in);
         if (actual != this) {
             throw new IOException("The file is " + actual.description + ", but InputCompressionType is " + this
@@ -48,33 +48,20 @@ public enum Compression {
     }
 
     /** Finds the compression by the magic number, without consuming it. */
-    private static Compression detect(InputStream in) throws IOException {
+    private Compression detect(InputStream in) throws IOException {
         in.mark(Integer.BYTES);
-        byte[] first = Arrays.copyOf(in.readNBytes(Integer.BYTES), Long.BYTES);
+        byte[] first = in.readNBytes(Integer.BYTES);
         in.reset();
-        long magic = ByteBuffer.wrap(first).order(ByteOrder.LITTLE_ENDIAN).getLong();
+        if (this != NONE && first.length < Integer.BYTES) {
+            throw new IOException("The file is empty or truncated");
+        }
+        long magic = ByteBuffer.wrap(Arrays.copyOf(first, Long.BYTES))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .getLong();
         if (magic == ZIP_MAGIC) {
             throw new IOException("The file is a ZIP archive or a workbook; extract it, or save the sheet as CSV");
         }
         return (magic & 0xFFFF) == GZIP_MAGIC ? GZIP : ZstdFrames.isMagic(magic) ? ZSTD : NONE;
-    }
-
-    /**
-     * Makes {@code available()} reliable, because the JDK treats the end of a gzip member as the end of the file if no
-     * bytes appear to be available.
-     */
-    private static final class GzipMemberStream extends BufferedInputStream {
-        GzipMemberStream(InputStream in) {
-            super(in, BUFFER_BYTES);
-        }
-
-        @Override
-        public synchronized int available() throws IOException {
-            mark(1);
-            int next = read();
-            reset();
-            return next < 0 ? 0 : Math.max(1, super.available());
-        }
     }
 
     /** Converts the library's unchecked exceptions for malformed input to IOExceptions. */

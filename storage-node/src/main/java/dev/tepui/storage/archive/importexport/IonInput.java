@@ -23,7 +23,6 @@ final class IonInput {
     private static final int TEXT_STEP_MAX_BYTES = 2560 * 1024;
 
     private static final int BINARY_STEP_MAX_BYTES = 1024 * 1024;
-    private static final int BINARY_MARKER = 0xE0;
 
     /** Several of the library's read-ahead buffers. Converting a number takes quadratic time in its length. */
     private static final int NUMBER_MAX_BYTES = 128 * 1024;
@@ -37,13 +36,16 @@ final class IonInput {
     private static final String TOO_LONG = "A value or symbol table is too long to be part of an item";
 
     private final IonReader reader;
+    private final boolean isBinary;
     private final int stepMaxBytes;
+    private final IonFraming framing = new IonFraming();
     private long stepBytes;
     private long uncheckedBytes;
 
     private IonInput(InputStream in) throws IOException {
         in.mark(1);
-        stepMaxBytes = in.read() == BINARY_MARKER ? BINARY_STEP_MAX_BYTES : TEXT_STEP_MAX_BYTES;
+        isBinary = in.read() == IonFraming.VERSION_MARKER;
+        stepMaxBytes = isBinary ? BINARY_STEP_MAX_BYTES : TEXT_STEP_MAX_BYTES;
         in.reset();
         IonBufferConfiguration buffers = IonBufferConfiguration.Builder.standard()
                 .withMaximumBufferSize(BINARY_STEP_MAX_BYTES)
@@ -81,6 +83,9 @@ final class IonInput {
     IonType next() {
         stepBytes = 0;
         IonType type = reader.next();
+        if (type == null && framing.isTruncated()) {
+            throw new IonException(new IOException("The file is truncated"));
+        }
         if (uncheckedBytes > SYMBOLS_CHECK_BYTES && reader.getDepth() == 0) {
             uncheckedBytes = 0;
             checkSymbols();
@@ -139,7 +144,21 @@ final class IonInput {
                 // The library takes this exception for the regular end of the input.
                 throw new IOException(truncated.getMessage(), truncated);
             }
+            if (isBinary) {
+                framing.accept(bytes, offset, read);
+            }
             count(read);
+            return read;
+        }
+
+        /** The library skips padding and unread values, whose bytes the framing needs too. */
+        @Override
+        public long skip(long bytes) throws IOException {
+            byte[] skipped = new byte[Math.clamp(bytes, 0, NUMBER_MAX_BYTES / 4)];
+            int read = in.readNBytes(skipped, 0, skipped.length);
+            if (isBinary) {
+                framing.accept(skipped, 0, read);
+            }
             return read;
         }
 

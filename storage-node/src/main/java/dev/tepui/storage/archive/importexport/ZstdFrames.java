@@ -144,7 +144,7 @@ final class ZstdFrames extends InputStream {
     }
 
     private static IOException truncated() {
-        return new EOFException("The Zstandard data is truncated");
+        return new EOFException("The file is truncated");
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that real-world import files are read, or rejected with an explanation. */
@@ -201,6 +203,47 @@ class ItemReaderTest {
         String file = IntStream.range(0, 40).mapToObj(append::formatted).collect(Collectors.joining());
 
         assertThatThrownBy(() -> read(ION, file)).hasMessageContaining("symbol table takes more than 16 MiB");
+    }
+
+    /** A file that ends between two top-level values is complete. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JSON   | {"Item":{"a":{"S":"1"}}}{"Item":{"a":{"N":"22"}}} | 0 1 2
+            text   | {Item:{a:"1"}}{Item:{a:22.}}                      | 0 1 2
+            text   | [{Item:{a:"1"}},{Item:{a:22.}}]                   | 0 2
+            binary | {Item:{a:"1"}}{Item:{a:22.}}                      | 0 0 0 1 2
+            binary | [{Item:{a:"1"}},{Item:{a:22.}}]                   | 0 0 0 2
+            """)
+    void shouldNoticeThatAFileEndsInsideAValue(String kind, String text, String itemsOfCompleteFiles)
+            throws IOException {
+        byte[] file = ion(text, kind.equals("binary"));
+        List<String> complete = new ArrayList<>();
+
+        for (int length = 0; length <= file.length; length++) {
+            int items = countItems(kind.equals("JSON") ? JSON : ION, Arrays.copyOf(file, length));
+            if (items >= 0) {
+                complete.add(Integer.toString(items));
+            }
+        }
+
+        assertThat(String.join(" ", complete)).isEqualTo(itemsOfCompleteFiles);
+    }
+
+    /** Returns −1 if the file has an error. */
+    private static int countItems(InputFormat format, byte[] file) {
+        try {
+            ItemReader reader = format.open(new ByteArrayInputStream(file));
+            int items = 0;
+            for (ItemReader.Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                if (entry.problem() != null) {
+                    return -1;
+                }
+                items++;
+            }
+            return items;
+        } catch (IOException unreadable) {
+            return -1;
+        }
     }
 
     private static byte[] ion(String text, boolean isBinary) throws IOException {
