@@ -37,7 +37,7 @@ class PinnedNamesTest {
     void shouldKeepTheNamesOfObjectStoreFailuresInJobsAndMetrics() {
         assertHasNames(
                 ObjectStoreException.Kind.values(),
-                "NO_SUCH_OBJECT NO_SUCH_BUCKET DENIED CREDENTIALS REJECTED FULL UNAVAILABLE DAMAGED");
+                "NO_SUCH_OBJECT NO_SUCH_BUCKET DENIED CREDENTIALS REJECTED LOCKED FULL UNAVAILABLE DAMAGED");
     }
 
     private static void assertHasNames(Enum<?>[] constants, String names) {

@@ -21,7 +21,6 @@ import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +28,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,11 +116,11 @@ final class FileEncryption implements AutoCloseable {
     }
 
     /** Returns the object stores, with the pool's own store encrypted if encryption is enabled. */
-    ObjectStores protect(ObjectStores stores, Supplier<Optional<String>> poolId) {
+    ObjectStores protect(ObjectStores stores, PoolMember pool) {
         if (ring == null || stores.ofPool() == null) {
             return stores;
         }
-        objectKeys = new ObjectKeys(stores.ofPool(), ring, poolId);
+        objectKeys = new ObjectKeys(stores.ofPool(), ring, pool.membership()::poolId, pool.placements()::poolVersion);
         return new EncryptedStores(stores, objectKeys);
     }
 

@@ -148,7 +148,7 @@ public final class Node implements AutoCloseable {
             regions = network.connectToRegions(scheduler, pool.clock());
             SinkWiring sinks = closing.add(new SinkWiring(configuration, pool, runner, credentials));
             ObjectStores plain = network.openObjectStores();
-            objectStores = closing.add(encryption.protect(plain, pool.membership()::poolId));
+            objectStores = closing.add(encryption.protect(plain, pool));
             storeCheck = new ObjectStoreProbe(
                     objectStores.ofPool(),
                     configuration.node(),

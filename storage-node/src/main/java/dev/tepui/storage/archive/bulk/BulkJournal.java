@@ -59,7 +59,7 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
                 objects,
                 object -> out.putString(object.name()).putVarint(object.bytes()).putString(object.etag()));
         String listing = "input-" + id;
-        store.put(path(listing), out.toByteArray());
+        store.putOnce(path(listing), out.toByteArray());
         return new BulkProgress.Input(
                 listing, objects.stream().mapToLong(ObjectStore.Entry::bytes).sum());
     }
@@ -76,7 +76,7 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
         outcomes.forEach((object, outcome) -> out.putVarint(object)
                 .putBoolean(outcome.status() == BulkManifest.Status.FULLY_PROCESSED)
                 .putVarint(outcome.records()));
-        store.put(path("outcomes/" + outcomes.firstKey() + "-" + outcomes.lastKey()), out.toByteArray());
+        store.putOnce(path("outcomes/" + outcomes.firstKey() + "-" + outcomes.lastKey()), out.toByteArray());
     }
 
     /** Reads all stored outcomes. */
@@ -95,11 +95,11 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
         return outcomes;
     }
 
-    /** Deletes the working files of the pool's jobs whose IDs match. */
+    /** Deletes the working files of the pool's jobs whose IDs match, unless they are locked. */
     public void deleteJobs(Predicate<String> isObsolete) {
         int start = allJobs().length();
-        names(allJobs(), name -> isObsolete.test(name.substring(start).replaceFirst("/.*", "")))
-                .forEach(store::delete);
+        store.tryDeleteAll(
+                names(allJobs(), name -> isObsolete.test(name.substring(start).replaceFirst("/.*", ""))));
     }
 
     private List<String> names(String prefix, Predicate<String> wanted) {

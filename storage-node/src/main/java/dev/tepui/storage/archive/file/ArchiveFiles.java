@@ -28,19 +28,17 @@ public record ArchiveFiles(ObjectStore store, String pool) {
     }
 
     /**
-     * Deletes an archive, and returns how many objects it had. Deletes the manifests of its full copies first, so that
-     * a partly deleted copy never appears complete.
+     * Deletes an archive, up to its first locked object, and returns whether all are deleted. Deletes the manifests of
+     * its full copies first, so that a partly deleted copy never appears complete.
      */
-    public long delete(String path) {
+    public boolean tryDelete(String path) {
         if (!path.startsWith("pools/" + pool + "/tables/") || path.split("/").length != PATH_PARTS) {
             throw new IllegalArgumentException("not an archive of this pool: " + path);
         }
-        long deleted = delete(path, name -> name.contains("/copies/"));
-        return deleted + delete(path, name -> true);
+        return tryDelete(path, name -> name.contains("/copies/")) && tryDelete(path, name -> true);
     }
 
-    private long delete(String path, Predicate<String> which) {
-        long deleted = 0;
+    private boolean tryDelete(String path, Predicate<String> which) {
         List<String> names = new ArrayList<>();
         do {
             names.clear();
@@ -50,9 +48,10 @@ public record ArchiveFiles(ObjectStore store, String pool) {
                 }
                 return names.size() < AT_ONCE;
             });
-            names.forEach(store::delete);
-            deleted += names.size();
+            if (!store.tryDeleteAll(names)) {
+                return false;
+            }
         } while (names.size() == AT_ONCE);
-        return deleted;
+        return true;
     }
 }

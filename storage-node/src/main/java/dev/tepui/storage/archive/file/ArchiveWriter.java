@@ -79,9 +79,22 @@ public final class ArchiveWriter {
         return lineage.files(group).obsolete(lineage.firstNeeded(group, earliestMillis));
     }
 
-    /** Deletes files in the given order. */
+    /**
+     * Deletes {@link #obsolete} files in the given order. A locked full copy stays usable, and only the files that it
+     * does not need are deleted.
+     */
     public void delete(List<ArchiveFile> files) {
-        files.forEach(directory::delete);
+        for (ArchiveFile file : files) {
+            boolean isLocked = !directory.tryDelete(file);
+            if (isLocked && file instanceof ArchiveFile.Copy oldest) {
+                delete(files().obsolete(oldest));
+                return;
+            }
+            if (isLocked && file instanceof ArchiveFile.Changes) {
+                // The remaining changes are younger, so they are locked too.
+                return;
+            }
+        }
     }
 
     private Change archived(Change change) {

@@ -23,7 +23,7 @@ record GroupDirectory(ObjectStore store, String path) {
 
     void write(ArchiveFile file, BinaryWriter content) {
         String name = path + FileNames.of(file);
-        store.put(name, FileCodec.encode(name, content));
+        store.putOnce(name, FileCodec.encode(name, content));
     }
 
     BinaryReader read(ArchiveFile file) {
@@ -43,8 +43,9 @@ record GroupDirectory(ObjectStore store, String path) {
         }
     }
 
-    void delete(ArchiveFile file) {
-        store.delete(path + FileNames.of(file));
+    /** Returns false if the file is locked. */
+    boolean tryDelete(ArchiveFile file) {
+        return store.tryDelete(path + FileNames.of(file));
     }
 
     /** Lists the group's files. Objects with unrecognized names are skipped. */

@@ -58,9 +58,9 @@ public record PoolFiles(ObjectStore store, String pool) {
         put(backups() + backup.id(), out);
     }
 
-    /** Deletes a backup's description, but not its archive. */
+    /** Deletes a backup's description unless it is locked, but not its archive. */
     public void deleteBackup(String id) {
-        store.delete(backups() + id);
+        store.tryDelete(backups() + id);
     }
 
     /** Returns the IDs of all recorded backups. */
@@ -112,8 +112,8 @@ public record PoolFiles(ObjectStore store, String pool) {
 
     /** Replaces the state and the version in place, where members before pool version 9 read them. */
     public void overwrite(PoolState state, long version) {
-        put(POOLS + pool, encode(state));
-        put(VERSIONS + pool, new BinaryWriter(10).putVarint(version));
+        store.put(POOLS + pool, FileCodec.encode(POOLS + pool, encode(state)));
+        store.put(VERSIONS + pool, FileCodec.encode(VERSIONS + pool, new BinaryWriter(10).putVarint(version)));
     }
 
     private static BinaryWriter encode(PoolState state) {
@@ -151,17 +151,12 @@ public record PoolFiles(ObjectStore store, String pool) {
                 : Long.MAX_VALUE - Long.parseLong(newest.getFirst().substring(states().length()));
     }
 
-    /**
-     * Deletes all but the newest states and inventories. The oldest are deleted first, because their locks expire
-     * first.
-     */
+    /** Deletes all but the newest states and inventories, unless they are locked. */
     public void deleteOldStates() {
         for (String folder : List.of(states(), inventories(), ends())) {
-            newest(folder, Integer.MAX_VALUE).stream()
-                    .skip(STATES_KEPT)
-                    .toList()
-                    .reversed()
-                    .forEach(store::delete);
+            List<String> old =
+                    newest(folder, Integer.MAX_VALUE).stream().skip(STATES_KEPT).toList();
+            store.tryDeleteAll(old.reversed());
         }
     }
 
@@ -179,7 +174,7 @@ public record PoolFiles(ObjectStore store, String pool) {
     /** Records that all members are shutting down, and that everything up to this time is archived. */
     public void recordEnd(long millis) {
         String name = ends() + rank(millis);
-        // Every member writes the same object, and a store may reject overwrites.
+        // Every member writes the same object, and a store may limit its versions.
         if (names(name).isEmpty()) {
             put(name, new BinaryWriter(1).putByte(1));
         }
@@ -216,7 +211,7 @@ public record PoolFiles(ObjectStore store, String pool) {
     }
 
     private void put(String name, BinaryWriter content) {
-        store.put(name, FileCodec.encode(name, content));
+        store.putOnce(name, FileCodec.encode(name, content));
     }
 
     private <T> T getIfIntact(String name, Function<BinaryReader, T> codec) {

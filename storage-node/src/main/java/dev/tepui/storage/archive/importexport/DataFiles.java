@@ -86,7 +86,7 @@ public final class DataFiles {
         file.close();
         byte[] compressed = content.toByteArray();
         String name = folder.data(part + "/" + files, compressed, format.extension() + ".gz");
-        bucket.put(name, compressed);
+        bucket.putOnce(name, compressed);
         files++;
         byte[] checksum = Digests.md5(compressed);
         manifest.beginObject()

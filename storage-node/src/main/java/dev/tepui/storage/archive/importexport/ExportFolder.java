@@ -27,7 +27,7 @@ public record ExportFolder(String prefix, String export, boolean ofChanges) {
         return (folder.isEmpty() ? "" : folder + "/") + "AWSDynamoDB/";
     }
 
-    /** Returns the name of the start marker, which is written first to verify that the bucket is writable. */
+    /** Returns the name of the start marker, which the first part writes to verify that the bucket is writable. */
     public String started() {
         return root() + export + "/_started";
     }

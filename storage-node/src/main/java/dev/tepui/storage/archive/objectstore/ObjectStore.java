@@ -1,6 +1,7 @@
 package dev.tepui.storage.archive.objectstore;
 
 import java.io.InputStream;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -8,6 +9,10 @@ import java.util.function.Predicate;
  *
  * <p>Thread-safe. Every method blocks until the store responds or the timeout expires, and throws
  * {@link ObjectStoreException} on failure. Calls are safe to retry.
+ *
+ * <p>A bucket may lock its objects for a time, and then rejects overwrites and deletions with {@code Kind.LOCKED}. Even
+ * the first write of a name can fail in that way, because the client retries after a lost response. Callers therefore
+ * use {@link #putOnce} and {@link #tryDelete}.
  */
 public interface ObjectStore {
     /**
@@ -22,6 +27,16 @@ public interface ObjectStore {
      * MiB, because the client may copy it.
      */
     void put(String name, byte[] content);
+
+    /** Like {@link #put}, but returns false if a locked object has that name. */
+    default boolean tryPut(String name, byte[] content) {
+        return ObjectStoreException.runUnlessLocked(() -> put(name, content));
+    }
+
+    /** Stores an object for which every write has equivalent content, so that a locked one may stay as it is. */
+    default void putOnce(String name, byte[] content) {
+        tryPut(name, content);
+    }
 
     /**
      * Opens an object. The caller closes the stream, whose methods also throw {@link ObjectStoreException}.
@@ -38,4 +53,17 @@ public interface ObjectStore {
 
     /** Deletes an object. Does nothing if it does not exist. */
     void delete(String name);
+
+    /** Like {@link #delete}, but returns false if the object is locked. */
+    default boolean tryDelete(String name) {
+        return ObjectStoreException.runUnlessLocked(() -> delete(name));
+    }
+
+    /**
+     * Deletes objects in order, up to the first locked one, and returns whether all are deleted. Pass the oldest first,
+     * because their locks expire first.
+     */
+    default boolean tryDeleteAll(List<String> names) {
+        return names.stream().allMatch(this::tryDelete);
+    }
 }

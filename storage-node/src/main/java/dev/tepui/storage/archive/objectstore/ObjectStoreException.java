@@ -16,6 +16,8 @@ public final class ObjectStoreException extends OperationalException {
         CREDENTIALS,
         /** The store rejects the request as invalid, usually for the object's name. A retry cannot succeed. */
         REJECTED,
+        /** The object exists, and a retention policy or a hold forbids overwriting and deleting it. */
+        LOCKED,
         /** The store is out of space. */
         FULL,
         /** The store is unreachable, timed out, or reported a temporary failure. */
@@ -34,5 +36,18 @@ public final class ObjectStoreException extends OperationalException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Runs a request that changes an object, and returns false if the object is locked. Other failures are thrown. */
+    static boolean runUnlessLocked(Runnable request) {
+        try {
+            request.run();
+            return true;
+        } catch (ObjectStoreException failure) {
+            if (failure.kind != Kind.LOCKED) {
+                throw failure;
+            }
+            return false;
+        }
     }
 }

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically checks that the pool's object store is reachable, so that administrators learn of a failure before they
  * need a backup. The first check and each check after a failure write to the store. The others only read, which is
- * cheap and leaves nothing behind.
+ * cheap. A locked bucket keeps the member's object, and its rejection of a later write also shows that it is reachable.
  */
 public final class ObjectStoreProbe {
     /** The longest pause between two checks. */
@@ -62,8 +62,8 @@ public final class ObjectStoreProbe {
     public void poll() {
         try {
             if (!written) {
-                store.put(name, "Tepui write check".getBytes(StandardCharsets.UTF_8));
-                store.delete(name);
+                store.putOnce(name, "Tepui write check".getBytes(StandardCharsets.UTF_8));
+                store.tryDelete(name);
             }
             store.list("", first -> false);
             written = true;

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  *   <li>An archive must stay unreferenced for a grace period, because a restore may have been requested against an
  *       older catalogue.
  *   <li>Archives of other pools are never touched: their pool may be running, or a third pool may need them.
+ *   <li>The deletion of an archive with locked objects is retried daily.
  * </ol>
  */
 final class ArchiveGarbageCollector implements ArchiveTask {
@@ -76,9 +77,13 @@ final class ArchiveGarbageCollector implements ArchiveTask {
         while (waiting.hasNext()) {
             Map.Entry<String, Long> unused = waiting.next();
             if (now - unused.getValue() >= GRACE_MILLIS) {
-                long objects = files.delete(unused.getKey());
-                LOG.info("removed an unused archive path={} objects={}", unused.getKey(), objects);
-                waiting.remove();
+                if (files.tryDelete(unused.getKey())) {
+                    LOG.info("removed an unused archive path={}", unused.getKey());
+                    waiting.remove();
+                } else {
+                    LOG.info("an unused archive is still locked path={}", unused.getKey());
+                    unused.setValue(now + LISTING_MILLIS - GRACE_MILLIS);
+                }
             }
         }
     }

@@ -100,7 +100,7 @@ public final class BulkPutJob implements JobWork {
         try {
             parts.buckets()
                     .apply(request.output().bucket())
-                    .put(BulkManifest.name(request.output(), job.id()), manifest(job, request, objects, journal));
+                    .putOnce(BulkManifest.name(request.output(), job.id()), manifest(job, request, objects, journal));
         } catch (JobFailedException denied) {
             String code = job.stopReason() == null ? denied.failure().code() : failure.code();
             String cause = failure == null ? "" : " The job had already failed: " + failure.message();

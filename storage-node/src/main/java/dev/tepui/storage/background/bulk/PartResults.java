@@ -96,7 +96,7 @@ final class PartResults implements BulkPutTarget.Observer {
     /** As in DynamoDB, a job whose output is not writable still writes all items. */
     private void upload(String name, byte[] content) {
         try {
-            bucket.put(name, content);
+            bucket.putOnce(name, content);
         } catch (JobFailedException denied) {
             defer(new Job.Failure(denied.failure().code(), "A report is not available. " + denied.getMessage()));
         }

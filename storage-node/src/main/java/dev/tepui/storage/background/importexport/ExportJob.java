@@ -11,6 +11,7 @@ import dev.tepui.storage.archive.importexport.ExportFolder;
 import dev.tepui.storage.archive.importexport.ExportLines.ChangedItem;
 import dev.tepui.storage.archive.importexport.ExportRequest;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
+import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
@@ -35,6 +36,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,6 +45,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Exports a table's items or changes to files in a bucket, with one part per group. Each part's file list is stored
@@ -60,6 +64,8 @@ record ExportJob(
         Supplier<Shape> request,
         PoolTime poolTime)
         implements JobWork {
+    private static final Logger LOG = LoggerFactory.getLogger(ExportJob.class);
+
     /** The cost of decoding and formatting an item. Its bytes are also decompressed and compressed again. */
     private static final int ITEM_MICROS = 10;
 
@@ -89,7 +95,9 @@ record ExportJob(
         ExportRequest wanted = parseRequest(export);
         ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
         ExportFolder folder = wanted.folder(job.id());
-        bucket.put(folder.started(), NOTHING);
+        if (part == 0) {
+            bucket.putOnce(folder.started(), NOTHING);
+        }
         DataFiles files = new DataFiles(bucket, folder, wanted.format(), part);
         KeyCodec.Range range = range(export, wanted.filter(), part);
         Job.Counts counts = Job.Counts.NONE;
@@ -99,7 +107,7 @@ record ExportJob(
                     ? changes(export, wanted, archive, part, files)
                     : items(export, wanted.filter(), archive, part, files);
         }
-        stores.ofPool().put(notes(job) + part, files.finish());
+        stores.ofPool().putOnce(notes(job) + part, files.finish());
         return counts;
     }
 
@@ -193,7 +201,7 @@ record ExportJob(
         ExportFolder folder = wanted.folder(job.id());
         putManifest(bucket, folder.files(), readFileLists(job));
         ExportRequest.Times times = new ExportRequest.Times(
-                job.beganAtMillis(), poolTime.timestampMillis(), export.fromMillis(), export.toMillis());
+                job.beganAtMillis(), recordEndMillis(job), export.fromMillis(), export.toMillis());
         ExportRequest.ExportResult written = new ExportRequest.ExportResult(
                 export.tableArn(),
                 export.archive().table(),
@@ -201,13 +209,31 @@ record ExportJob(
                 job.counts().items(),
                 job.counts().bytes());
         putManifest(bucket, folder.summary(), wanted.summary(job.id(), written));
-        deleteFinishedFileLists(export);
+        try {
+            deleteFinishedFileLists(export);
+        } catch (ObjectStoreException failure) {
+            LOG.warn("cannot delete the working files of earlier exports reason={}", failure.getMessage());
+        }
         return null;
     }
 
+    /** Every attempt uses the end time of the first, because a locked bucket keeps the first summary's checksum. */
+    private long recordEndMillis(Job job) {
+        String name = notes(job) + "end";
+        List<String> recorded = new ArrayList<>();
+        stores.ofPool().list(name, entry -> recorded.add(entry.name()));
+        if (recorded.isEmpty()) {
+            byte[] now = ByteBuffer.allocate(Long.BYTES)
+                    .putLong(poolTime.timestampMillis())
+                    .array();
+            stores.ofPool().putOnce(name, now);
+        }
+        return ByteBuffer.wrap(readNote(name)).getLong();
+    }
+
     private static void putManifest(ObjectStore bucket, String name, byte[] manifest) {
-        bucket.put(ExportFolder.checksumOf(name), ExportRequest.checksum(manifest));
-        bucket.put(name, manifest);
+        bucket.putOnce(ExportFolder.checksumOf(name), ExportRequest.checksum(manifest));
+        bucket.putOnce(name, manifest);
     }
 
     private static String notes(Job.Export export) {
@@ -221,13 +247,17 @@ record ExportJob(
     private byte[] readFileLists(Job job) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int part = 0; part < job.parts(); part++) {
-            try (InputStream note = stores.ofPool().get(notes(job) + part)) {
-                note.transferTo(all);
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot read the list of exported files", e);
-            }
+            all.writeBytes(readNote(notes(job) + part));
         }
         return all.toByteArray();
+    }
+
+    private byte[] readNote(String name) {
+        try (InputStream note = stores.ofPool().get(name)) {
+            return note.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + name, e);
+        }
     }
 
     /**
@@ -246,6 +276,6 @@ record ExportJob(
             }
             return true;
         });
-        old.forEach(store::delete);
+        store.tryDeleteAll(old);
     }
 }

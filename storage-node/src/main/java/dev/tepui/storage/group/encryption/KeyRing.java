@@ -265,6 +265,28 @@ public final class KeyRing {
         return after.fingerprints().equals(before.fingerprints()) ? Optional.empty() : Optional.of(after.encode());
     }
 
+    /**
+     * Combines the wrapped forms of one shared key, so that the pool keys of each open the result. Damaged ones are
+     * skipped.
+     *
+     * @throws EncodingException if all are damaged
+     */
+    public static byte[] mergeShared(List<byte[]> forms) {
+        WrappedKey merged = new WrappedKey(List.of());
+        EncodingException damage = null;
+        for (byte[] form : forms) {
+            try {
+                merged = merged.and(WrappedKey.decode(form));
+            } catch (EncodingException damaged) {
+                damage = damaged;
+            }
+        }
+        if (damage != null && merged.copies().isEmpty()) {
+            throw damage;
+        }
+        return merged.encode();
+    }
+
     /** The names and fingerprints of the pool keys that open a shared key. */
     public static String keysNeededFor(byte[] wrapped) {
         return WrappedKey.decode(wrapped).requiredKeys();

@@ -78,6 +78,14 @@ record WrappedKey(List<Copy> copies) {
         return new WrappedKey(Stream.concat(added, kept).toList());
     }
 
+    /** Returns this key with the copies of {@code other} that it lacks. */
+    WrappedKey and(WrappedKey other) {
+        Set<String> known = fingerprints();
+        return new WrappedKey(Stream.concat(
+                        copies.stream(), other.copies.stream().filter(copy -> !known.contains(copy.fingerprint())))
+                .toList());
+    }
+
     /** Returns the user-visible names of the pool keys that can unwrap it. */
     String requiredKeys() {
         return copies.stream().map(Copy::toString).collect(Collectors.joining(" or "));

@@ -89,6 +89,8 @@ public enum PoolFeature {
     SINK_RENAMES(16),
     /** An archive's backlog can be skipped, which leaves a gap in the recovery window. */
     SKIPPED_BACKLOGS(16),
+    /** A data key whose object is locked gets its new wrappings in further objects. */
+    KEY_SUPPLEMENTS(16),
     /** A backup holds the state at its request, or fails. */
     BACKUP_UNDO_LOGS(16);
 

@@ -90,7 +90,7 @@ class ArchivePropertyTest {
         directory.list().changes().stream()
                 .sorted(Comparator.comparing(ArchiveFile.Changes::upTo).reversed())
                 .limit(random.nextInt(5))
-                .forEach(directory::delete);
+                .forEach(directory::tryDelete);
         table.store.names().stream().filter(name -> random.nextInt(25) == 0).forEach(table.store::delete);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.archive.objectstore.ObjectStoreProbe.State;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,24 @@ class ObjectStoreProbeTest {
         store.list("", left -> {
             throw new AssertionError(left.name() + " is left behind");
         });
+    }
+
+    @Test
+    void shouldReportOnlyTheOutagesOfALockedBucket() {
+        MemoryObjectStore store = new MemoryObjectStore();
+        store.lock();
+        ObjectStoreProbe check = new ObjectStoreProbe(store, "default-a-0", () -> null);
+        check.poll();
+        assertThat(check.state().failure()).isNull();
+
+        store.failWith(new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "timed out", null));
+        check.poll();
+        assertThat(check.state().failure()).isEqualTo("timed out");
+
+        store.failWith(null);
+        check.poll();
+        assertThat(check.state().failure()).isNull();
+        assertThat(store.names()).hasSize(1);
     }
 
     @Test

@@ -94,6 +94,24 @@ class ArchiveGarbageCollectorTest {
         assertThat(world.has(leftover)).isFalse();
     }
 
+    @Test
+    void shouldDeleteOtherArchivesWhileOneIsLocked() {
+        Table table = world.declare("orders", false);
+        Archive locked = world.archive(table, "backup-1");
+        Archive expired = world.archive(table, "backup-2");
+        world.fill(locked);
+        world.fill(expired);
+        world.store.lock(name -> name.startsWith(locked.path()) && name.contains("/copies/"));
+
+        rounds();
+        assertThat(world.store.names()).hasSize(3).allMatch(name -> name.startsWith(locked.path()));
+
+        world.store.lock(name -> false);
+        world.time.pass(ArchiveGarbageCollector.LISTING_MILLIS);
+        unused.run();
+        assertThat(world.store.names()).isEmpty();
+    }
+
     /** Nothing is deleted before the grace period has passed. */
     private void rounds() {
         int objects = world.store.names().size();

@@ -74,6 +74,22 @@ class ArchiveRetentionTest {
         assertThat(days()).containsExactlyElementsOf(daysFrom(20));
     }
 
+    /** If the lock is longer than the recovery period, some obsolete copy is always locked. */
+    @Test
+    void shouldDeleteTheExpiredFilesOfALockedBucket() {
+        change(new ContinuousBackupsSpecification(true, 3));
+        List<String> locked = world.store.names().stream()
+                .filter(name -> name.contains("/copies/"))
+                .skip(10)
+                .toList();
+        world.store.lock(locked::contains);
+
+        run();
+
+        assertThat(days()).containsExactlyElementsOf(daysFrom(10));
+        assertThat(writer.files().changes()).hasSize(DAYS - 10);
+    }
+
     /** The table now has another archive or none, and retention is not responsible for the old one. */
     @Test
     void shouldTouchNothingWhenRecoveryIsSwitchedOff() {

@@ -30,4 +30,18 @@ class PoolStateCleanupTest {
                 .filteredOn(name -> name.contains("/states/"))
                 .hasSize(10);
     }
+
+    @Test
+    void shouldDeleteTheStatesWhoseLocksHaveExpired() {
+        ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
+        for (int version = 1; version <= 30; version++) {
+            world.parts().location().files().add(new PoolState(version, List.of(), List.of()), version);
+        }
+        List<String> locked = world.store.names().subList(0, 21);
+        world.store.lock(locked::contains);
+
+        new PoolStateCleanup(world.parts()).run();
+
+        assertThat(world.store.names()).isEqualTo(locked);
+    }
 }

@@ -4,6 +4,7 @@ import static dev.tepui.storage.background.bulk.BulkPutServer.records;
 import static dev.tepui.storage.background.bulk.BulkPutServer.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
@@ -207,6 +208,20 @@ class BulkPutJobTest {
         assertThat(server.output("zipped", "/errors/"))
                 .extracting(line -> line.getJsonArray("errorMessages").getString(0))
                 .containsExactly("The S3 object could not be decompressed", "The S3 object could not be decompressed");
+    }
+
+    @Test
+    void shouldWriteItsReportsAndManifestToLockedBuckets(@TempDir Path buckets) {
+        try (BulkPutServer locked = new BulkPutServer(buckets, LockedStore::ofAll)) {
+            locked.createTable("locked");
+            locked.upload("locked/records", BulkPutServer.records("a", 2) + "{`Item`:{}}");
+
+            JsonObject job = locked.run(request("locked"));
+
+            assertThat(job.getString("BulkOperationStatus")).isEqualTo("COMPLETED_WITH_ERRORS");
+            assertThat(locked.manifest("locked")).containsExactly("records FULLY_PROCESSED [[0,2]]");
+            assertThat(locked.output("locked", "/errors/")).hasSize(1);
+        }
     }
 
     @Test

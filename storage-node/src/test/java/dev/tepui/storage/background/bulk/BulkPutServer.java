@@ -21,6 +21,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.background.importexport.UserBucket;
 import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -61,6 +62,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -112,6 +114,11 @@ final class BulkPutServer implements AutoCloseable {
     private volatile RequestAuthorizer permissions;
 
     BulkPutServer(Path directory) {
+        this(directory, UnaryOperator.identity());
+    }
+
+    /** @param ofJobs decorates the buckets as jobs see them, for example with {@link LockedStore} */
+    BulkPutServer(Path directory, UnaryOperator<ObjectStores> ofJobs) {
         AccessGate gate = new AccessGate(
                 new AccessGate.Parts(
                         () -> new AccessSettings(mode, List.of(), List.of(), List.of()),
@@ -125,7 +132,7 @@ final class BulkPutServer implements AutoCloseable {
         grant();
         files = new DirectoryStores(directory, "backups");
         ObjectStores confined = new ConfinedStores(
-                files,
+                ofJobs.apply(files),
                 StoreLocation.parse("backups"),
                 Stream.of("input", "output", "missing")
                         .map(StoreLocation::parse)
@@ -135,7 +142,7 @@ final class BulkPutServer implements AutoCloseable {
                 runner,
                 pool()::current,
                 bucket -> new UserBucket(bucket, confined),
-                id -> BulkJournal.open(files, "pool", id),
+                id -> BulkJournal.open(ofJobs.apply(files), "pool", id),
                 new BulkPutAuthorizer(gate, () -> MODEL),
                 () -> MODEL,
                 ItemSize.COLLECTION_MAX_BYTES));

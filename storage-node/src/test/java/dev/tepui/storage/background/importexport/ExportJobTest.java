@@ -11,6 +11,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.model.catalogue.Archive;
@@ -54,19 +55,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that exports are compatible with scripts written for AWS: manifests, checksums, and the right items in the
  * listed files.
  */
 @IntegrationTest
+@ParameterizedClass(name = "locked buckets: {0}")
+@ValueSource(booleans = {false, true})
 class ExportJobTest {
     private static final ApiModel MODEL = ApiModel.load(Set.of("ExportTableToPointInTime"));
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -93,6 +100,11 @@ class ExportJobTest {
     private final RandomGenerator random = Seed.random(ExportJobTest.class);
     private final Map<String, JsonNode> items = new TreeMap<>();
 
+    private final AtomicLong clock = new AtomicLong(10_000);
+
+    @Parameter
+    private boolean isLocked;
+
     @TempDir
     private Path directory;
 
@@ -106,12 +118,12 @@ class ExportJobTest {
         Catalogue catalogue = new Catalogue(1, new TreeMap<>(Map.of("orders", TABLE)));
         exporting = new ExportJob(
                 Pacer.NONE,
-                stores,
+                isLocked ? LockedStore.ofAll(stores) : stores,
                 MemoryScratch::new,
                 () -> catalogue,
                 job -> end,
                 () -> MODEL.input("ExportTableToPointInTime"),
-                FakePoolTime.of(System::currentTimeMillis));
+                FakePoolTime.of(clock::incrementAndGet));
     }
 
     /** A part that is exported twice because of a leader change is identical both times. */
@@ -137,6 +149,18 @@ class ExportJobTest {
                         + folder + "manifest-files.json\",\"billedSizeBytes\":"
                         + done.counts().bytes()
                         + ",\"itemCount\":" + items.size() + ",\"outputFormat\":\"DYNAMODB_JSON\"}");
+        assertThat(itemsOf(lines(folder))).isEqualTo(items);
+    }
+
+    @Test
+    void shouldCompleteASummaryThatMatchesTheChecksumOfAnEarlierAttempt() throws Exception {
+        archive(1_000, 2_000);
+        Job done = run(export("{\"S3Bucket\":\"mine\",\"TableArn\":\"" + ARN + "\"}", 0, 2_000));
+        String folder = "AWSDynamoDB/" + done.id() + "/";
+        stores.bucket("mine").delete(folder + "manifest-summary.json");
+
+        assertThat(exporting.finish(done)).isNull();
+
         assertThat(itemsOf(lines(folder))).isEqualTo(items);
     }
 

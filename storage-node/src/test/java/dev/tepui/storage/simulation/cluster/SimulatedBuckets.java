@@ -3,6 +3,7 @@ package dev.tepui.storage.simulation.cluster;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -21,6 +22,8 @@ public final class SimulatedBuckets {
     private final Disturbance disturbance;
     private final List<String> rejectedNameParts = new ArrayList<>();
 
+    private boolean isLocked;
+
     SimulatedBuckets(EventLoop loop) {
         this.loop = loop;
         disturbance = new Disturbance(
@@ -31,6 +34,11 @@ public final class SimulatedBuckets {
 
     public Disturbance disturbance() {
         return disturbance;
+    }
+
+    /** From now on, members use every bucket as a {@link LockedStore}. */
+    public void lock() {
+        isLocked = true;
     }
 
     /** Fails all writes to the archives of a table. Returns what ends that. */
@@ -73,6 +81,10 @@ public final class SimulatedBuckets {
             this.bucket = bucket;
         }
 
+        private ObjectStore writable() {
+            return isLocked ? new LockedStore(bucket) : bucket;
+        }
+
         @Override
         public void put(String name, byte[] content) {
             loop.faultPoints().pass("put " + kindOf(name));
@@ -80,7 +92,7 @@ public final class SimulatedBuckets {
             if (rejectedNameParts.stream().anyMatch(name::contains)) {
                 throw new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "the request timed out", null);
             }
-            bucket.put(name, content);
+            writable().put(name, content);
             try {
                 disturbance.travel();
             } catch (ObjectStoreException lost) {
@@ -111,7 +123,7 @@ public final class SimulatedBuckets {
         public void delete(String name) {
             loop.faultPoints().pass("delete " + kindOf(name));
             disturbance.travel();
-            bucket.delete(name);
+            writable().delete(name);
             disturbance.travel();
         }
     }

@@ -2,7 +2,6 @@ package dev.tepui.storage.archive.objectstore.azure;
 
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
-import com.azure.core.util.Configuration;
 import com.azure.core.util.SharedExecutorService;
 import com.azure.identity.WorkloadIdentityCredentialBuilder;
 import com.azure.storage.blob.BlobServiceClient;
@@ -21,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -98,20 +98,28 @@ public final class AzureAccount implements StoreAccount {
 
     /** The library renews its token before it expires, and reads the pod's token again for that. */
     private BlobServiceClient connectAsWorkload() {
-        if (!Configuration.getGlobalConfiguration().contains("AZURE_FEDERATED_TOKEN_FILE")) {
-            throw new ObjectStoreException(
-                    Kind.CREDENTIALS,
-                    "object store: no credentials: set credentialsSecretRef, or enable Microsoft Entra Workload ID and"
-                            + " give the members a ServiceAccount with the annotation"
-                            + " azure.workload.identity/client-id",
-                    null);
-        }
+        requireWorkloadIdentity(System.getenv());
         return builder()
                 .credential(new WorkloadIdentityCredentialBuilder()
                         .httpClient(http())
                         .disableInstanceDiscovery()
                         .build())
                 .buildClient();
+    }
+
+    /** A webhook sets the variables when a pod is created. It sets the token file even if there is no client ID. */
+    static void requireWorkloadIdentity(Map<String, String> environment) {
+        boolean isEnabled =
+                !environment.getOrDefault("AZURE_FEDERATED_TOKEN_FILE", "").isBlank();
+        if (!isEnabled || environment.getOrDefault("AZURE_CLIENT_ID", "").isBlank()) {
+            throw new ObjectStoreException(
+                    Kind.CREDENTIALS,
+                    "object store: no credentials: set credentialsSecretRef, or "
+                            + (isEnabled ? "" : "enable Microsoft Entra Workload ID, ")
+                            + "give the members a ServiceAccount with the annotation"
+                            + " azure.workload.identity/client-id, and then restart them",
+                    null);
+        }
     }
 
     private BlobServiceClientBuilder builder() {

@@ -15,7 +15,6 @@ import com.azure.storage.blob.options.BlobInputStreamOptions;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
 import com.azure.storage.blob.specialized.BlobInputStream;
 import dev.tepui.storage.archive.objectstore.ObjectStore.Entry;
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.remote.Bucket;
 import dev.tepui.storage.archive.objectstore.remote.Diagnosis;
@@ -71,18 +70,25 @@ record AzureContainer(AzureAccount account, String name) implements Bucket {
                 .iterableByPage()
                 .iterator()
                 .next();
-        return new Page(page.getValue().stream().map(this::entry).toList(), page.getContinuationToken());
+        return new Page(
+                page.getValue().stream()
+                        .filter(blob -> !isFolderMarker(blob))
+                        .map(AzureContainer::entry)
+                        .toList(),
+                page.getContinuationToken());
     }
 
-    /** Such an account lists its directories as objects, and a directory with content cannot be deleted. */
-    private Entry entry(BlobItem blob) {
-        if (blob.getMetadata() != null && blob.getMetadata().containsKey("hdi_isfolder")) {
-            throw new ObjectStoreException(
-                    Kind.REJECTED,
-                    "object store: " + describe()
-                            + ": the storage account has a hierarchical namespace; use one without",
-                    null);
-        }
+    /**
+     * Blobfuse, AzCopy and Hadoop store a folder as an empty blob with this metadata, in any case. An account with a
+     * hierarchical namespace lists its directories in the same way.
+     */
+    private static boolean isFolderMarker(BlobItem blob) {
+        return blob.getProperties().getContentLength() == 0
+                && blob.getMetadata() != null
+                && blob.getMetadata().keySet().stream().anyMatch("hdi_isfolder"::equalsIgnoreCase);
+    }
+
+    private static Entry entry(BlobItem blob) {
         return new Entry(
                 blob.getName(),
                 blob.getProperties().getContentLength(),
@@ -131,6 +137,7 @@ record AzureContainer(AzureAccount account, String name) implements Bucket {
                 new Diagnosis(
                         Kind.REJECTED,
                         "the object is in the archive tier; rehydrate it, and remove the lifecycle rule");
+            case "BlobImmutableDueToPolicy", "BlobImmutableDueToLegalHold" -> Diagnosis.LOCKED;
             case "Md5Mismatch" -> Diagnosis.BUSY;
             default -> meaningOf(status);
         };

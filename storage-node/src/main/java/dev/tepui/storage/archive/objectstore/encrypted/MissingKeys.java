@@ -4,8 +4,6 @@ import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.encoding.EncodingException;
-import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +19,10 @@ public record MissingKeys(ObjectStore store, KeyRing ring) {
 
     /** Names the first missing key, for an administrator; null if none is missing. Blocks. */
     public String find() {
-        List<String> names = new ArrayList<>();
-        store.list(ObjectKeys.DIRECTORY, entry -> names.add(entry.name()));
-        for (String name : names) {
-            byte[] wrapped = ObjectKeys.read(store, name);
+        for (StoredKey key : StoredKey.list(store, ObjectKeys.DIRECTORY)) {
+            String name = key.name();
             try {
+                byte[] wrapped = key.read();
                 if (ring == null) {
                     return name + " needs " + KeyRing.keysNeededFor(wrapped) + ", and the pool has no spec.encryption";
                 }

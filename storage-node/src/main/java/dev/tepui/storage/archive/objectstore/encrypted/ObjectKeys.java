@@ -8,11 +8,8 @@ import dev.tepui.storage.group.encryption.KeyName;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.encoding.EncodingException;
-import dev.tepui.storage.task.FailureReason;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayList;
-import java.util.List;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +37,7 @@ public final class ObjectKeys {
     private final ObjectStore store;
     private final KeyRing ring;
     private final Supplier<Optional<String>> pool;
+    private final PoolVersion version;
     private final Map<String, DataKey> others = new ConcurrentHashMap<>();
     private volatile NamedKey own;
     /** The pool keys with which all data keys are wrapped; null if unknown. */
@@ -51,10 +49,11 @@ public final class ObjectKeys {
      * @param store the unencrypted store that holds the keys, which are already wrapped
      * @param pool supplies the pool ID; empty while the member belongs to no pool
      */
-    public ObjectKeys(ObjectStore store, KeyRing ring, Supplier<Optional<String>> pool) {
+    public ObjectKeys(ObjectStore store, KeyRing ring, Supplier<Optional<String>> pool, PoolVersion version) {
         this.store = store;
         this.ring = ring;
         this.pool = pool;
+        this.version = version;
     }
 
     /**
@@ -72,14 +71,14 @@ public final class ObjectKeys {
                     new NamedKey(DIRECTORY + id.get() + "/" + parcel.key().id(), parcel.key());
             // Store the key before encrypting anything with it.
             if (!isStored(named.name())) {
-                store.put(named.name(), parcel.wrapped());
+                write(named.name(), parcel.wrapped());
             }
             own = named;
         }
         return Optional.of(own);
     }
 
-    /** Whether an earlier process has stored the key in a readable form. A locked bucket rejects a second write. */
+    /** Whether an earlier process has stored the key in a readable form. */
     private boolean isStored(String name) {
         try {
             forReading(name);
@@ -100,15 +99,23 @@ public final class ObjectKeys {
      * @throws PoolKeyException if this pool does not have the key that wraps it
      */
     DataKey forReading(String name) {
-        return others.computeIfAbsent(name, key -> ring.openShared(KEY, read(store, key)));
+        return others.computeIfAbsent(
+                name, key -> ring.openShared(KEY, StoredKey.find(store, key).read()));
     }
 
-    static byte[] read(ObjectStore store, String name) {
-        try (InputStream content = store.get(name)) {
-            return content.readAllBytes();
-        } catch (IOException e) {
-            throw new ObjectStoreException(Kind.UNAVAILABLE, "cannot read " + name + ": " + FailureReason.of(e), e);
+    /** Never fails with {@code Kind.LOCKED}, which the writer of an encrypted object would attribute to that object. */
+    private void write(String name, byte[] wrapped) {
+        if (store.tryPut(name, wrapped)) {
+            return;
         }
+        if (!version.supports(PoolFeature.KEY_SUPPLEMENTS)) {
+            throw new ObjectStoreException(
+                    Kind.UNAVAILABLE,
+                    "the data key " + name + " is locked, and can be rewrapped only when all members of the pool have"
+                            + " been upgraded",
+                    null);
+        }
+        store.putOnce(StoredKey.supplementOf(name, wrapped), wrapped);
     }
 
     /**
@@ -122,13 +129,12 @@ public final class ObjectKeys {
         if (id.isEmpty() || !ring.isActive() || now.equals(protectedBy)) {
             return;
         }
-        List<String> names = new ArrayList<>();
-        store.list(DIRECTORY, entry -> names.add(entry.name()));
-        for (String name : names) {
+        for (StoredKey key : StoredKey.list(store, DIRECTORY)) {
+            String name = key.name();
             boolean isOwn = name.startsWith(DIRECTORY + id.get() + "/");
             try {
-                Optional<byte[]> changed = ring.rewrapShared(KEY, read(store, name), isOwn);
-                changed.ifPresent(wrapped -> store.put(name, wrapped));
+                Optional<byte[]> changed = ring.rewrapShared(KEY, key.read(), isOwn);
+                changed.ifPresent(wrapped -> write(name, wrapped));
             } catch (PoolKeyException | EncodingException unreadable) {
                 if (isOwn) {
                     LOG.warn(

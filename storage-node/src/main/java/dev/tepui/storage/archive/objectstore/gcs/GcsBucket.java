@@ -1,5 +1,6 @@
 package dev.tepui.storage.archive.objectstore.gcs;
 
+import com.google.api.client.googleapis.json.GoogleJsonError;
 import com.google.api.client.googleapis.json.GoogleJsonResponseException;
 import com.google.api.client.http.ByteArrayContent;
 import com.google.api.client.http.HttpHeaders;
@@ -18,10 +19,12 @@ import java.net.URI;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A bucket of Google Cloud Storage, through its JSON API. An object's generation is its version and its ETag. */
 record GcsBucket(Storage.Objects objects, String name, URI endpoint) implements Bucket {
     private static final int NOT_FOUND = 404;
+    private static final Set<String> LOCKS = Set.of("retentionPolicyNotMet", "objectUnderActiveHold");
 
     @Override
     public String describe() {
@@ -103,10 +106,17 @@ record GcsBucket(Storage.Objects objects, String name, URI endpoint) implements 
         if (!(failure instanceof HttpResponseException response)) {
             return Optional.empty();
         }
-        String reported = response instanceof GoogleJsonResponseException json && json.getDetails() != null
-                ? json.getDetails().getMessage()
-                : response.getStatusMessage();
-        return Optional.of(meaningOf(response.getStatusCode()).withDetails(response.getStatusCode() + " " + reported));
+        GoogleJsonError error = response instanceof GoogleJsonResponseException json ? json.getDetails() : null;
+        String reported = error == null ? response.getStatusMessage() : error.getMessage();
+        Diagnosis meaning = error != null && isLock(error) ? Diagnosis.LOCKED : meaningOf(response.getStatusCode());
+        return Optional.of(meaning.withDetails(response.getStatusCode() + " " + reported));
+    }
+
+    /** A lock has the status of denied access. Some responses also have its reason, and differ only in the message. */
+    private static boolean isLock(GoogleJsonError error) {
+        boolean hasReason = error.getErrors() != null
+                && error.getErrors().stream().anyMatch(cause -> LOCKS.contains(String.valueOf(cause.getReason())));
+        return hasReason || String.valueOf(error.getMessage()).contains(" and cannot be deleted");
     }
 
     private static Diagnosis meaningOf(int status) {

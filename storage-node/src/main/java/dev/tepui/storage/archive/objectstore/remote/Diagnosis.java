@@ -19,6 +19,8 @@ public record Diagnosis(Kind kind, String advice, String details) {
             new Diagnosis(Kind.NO_SUCH_BUCKET, "there is no such bucket; create it or correct its name");
     public static final Diagnosis REJECTED =
             new Diagnosis(Kind.REJECTED, "the store rejects the request; check the settings of the bucket");
+    public static final Diagnosis LOCKED =
+            new Diagnosis(Kind.LOCKED, "a retention policy or a hold protects the object");
     public static final Diagnosis REPLACED =
             new Diagnosis(Kind.UNAVAILABLE, "the object was replaced while it was read");
     public static final Diagnosis BUSY = new Diagnosis(Kind.UNAVAILABLE, "the store cannot process the request now");

@@ -35,12 +35,19 @@ record RemoteStore(Bucket bucket, String prefix) implements ObjectStore {
             Bucket.Page page = call("cannot list " + prefix + under, () -> bucket.list(prefix + under, from));
             for (Entry entry : page.entries()) {
                 String name = entry.name().substring(prefix.length());
-                if (!visitor.test(new Entry(name, entry.bytes(), entry.etag().replace("\"", "")))) {
+                if (!isFolderMarker(entry)
+                        && !visitor.test(
+                                new Entry(name, entry.bytes(), entry.etag().replace("\"", "")))) {
                     return;
                 }
             }
             next = page.next();
         } while (next != null && !next.isEmpty());
+    }
+
+    /** Web consoles, gcsfuse and s3fs store a folder as such an object. */
+    private static boolean isFolderMarker(Entry entry) {
+        return entry.bytes() == 0 && entry.name().endsWith("/");
     }
 
     @Override

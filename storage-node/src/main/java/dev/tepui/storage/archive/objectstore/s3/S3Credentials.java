@@ -64,7 +64,7 @@ public final class S3Credentials implements AwsCredentialsProvider {
             throw new ObjectStoreException(
                     Kind.CREDENTIALS,
                     service + ": no credentials: set credentialsSecretRef, or give the members a service account with"
-                            + " an IAM role",
+                            + " an IAM role, and then restart them",
                     none);
         }
     }

@@ -55,6 +55,11 @@ final class S3Errors {
                         Kind.DENIED,
                         "the object is in an archival storage class such as Glacier; restore it, and exclude the prefix"
                                 + " from lifecycle transitions");
+            // Amazon S3 adds a version instead, but Google Cloud Storage, Cloudflare R2 and some appliances do not.
+            case "RetentionPolicyNotMet",
+                    "ObjectUnderActiveHold",
+                    "ObjectLockedByBucketPolicy",
+                    "ObjectUnderRetention" -> Diagnosis.LOCKED;
             case "NoSuchKey" -> Diagnosis.NO_SUCH_OBJECT;
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
                 new Diagnosis(Kind.CREDENTIALS, "the store rejects the credentials; correct them in their Secret");

@@ -133,16 +133,15 @@ class AzuriteStoreTest extends ObjectStoreContract {
         assertFailure(Kind.CREDENTIALS, "azure.workload.identity/client-id", () -> names(none.ofPool(), ""));
     }
 
-    /** Azure lists each directory of such an account as a blob with this metadata. */
     @Test
-    void shouldRejectAHierarchicalNamespace() {
+    void shouldNotListTheFolderMarkersOfBlobfuse() {
         stores.ofPool().put("checks", new byte[0]);
         account.client()
                 .getBlobContainerClient("backups")
                 .getBlobClient(prefix + "checks")
                 .setMetadata(Map.of("hdi_isfolder", "true"));
 
-        assertFailure(Kind.REJECTED, "hierarchical namespace", () -> names(stores.ofPool(), ""));
+        assertThat(names(stores.ofPool(), "")).isEmpty();
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.tepui.storage.archive.objectstore.encrypted.ObjectKeys;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +55,8 @@ class ConfinedStoresTest {
                 .orElseThrow();
         ring.activate();
         ObjectStores plain = new DirectoryStores(volume, "store/other/prefix/hr/default");
-        backUp(new EncryptedStores(plain, new ObjectKeys(plain.ofPool(), ring, () -> Optional.of("id"))));
+        backUp(new EncryptedStores(
+                plain, new ObjectKeys(plain.ofPool(), ring, () -> Optional.of("id"), () -> PoolVersion.NEWEST)));
     }
 
     private static void backUp(ObjectStores pool) {

@@ -7,18 +7,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
+import dev.tepui.storage.model.pool.PoolFeature;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @IntegrationTest
 class EncryptedStoresTest {
@@ -30,6 +36,8 @@ class EncryptedStoresTest {
 
     private final MemoryObjectStore objects = new MemoryObjectStore();
     private PoolSecret secret;
+    private ObjectStore bucket = objects;
+    private int poolVersion = PoolVersion.NEWEST;
 
     /** A member of a pool. */
     private final class Member {
@@ -40,8 +48,8 @@ class EncryptedStoresTest {
         Member(String name, String pool, PoolSecret secret) {
             ring = KeyRing.open(root.resolve(name), secret.directory()).orElseThrow();
             ring.activate();
-            keys = new ObjectKeys(objects, ring, () -> Optional.of(pool));
-            store = new EncryptedStore(objects, keys);
+            keys = new ObjectKeys(bucket, ring, () -> Optional.of(pool), () -> poolVersion);
+            store = new EncryptedStore(bucket, keys);
         }
 
         void refresh() {
@@ -131,6 +139,74 @@ class EncryptedStoresTest {
         assertThat(new MissingKeys(objects, null).find()).contains("needs key-1 (", "no spec.encryption");
         assertThat(new MissingKeys(objects, new Member("c", "other", secret).ring).find())
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNeedOnlyTheNewestKeyAfterEachRotation(boolean isLocked) throws IOException {
+        bucket = isLocked ? new LockedStore(objects) : objects;
+        member("removed").store.putOnce(NAME, MARKER.getBytes(UTF_8));
+        for (int key = 2; key <= 4; key++) {
+            secret.with(key);
+            Member restarted = member("a");
+            restarted.refresh();
+            assertThat(restarted.keys.areUpToDate()).isTrue();
+            secret.without(key - 1);
+            restarted.refresh();
+
+            Member successor = new Member("successor-" + key, "other", secret);
+            assertThat(read(successor.store, NAME)).isEqualTo(MARKER);
+            assertThat(new MissingKeys(objects, successor.ring).find()).isNull();
+            assertThat(new MissingKeys(objects, null).find()).contains("key-" + key + " (");
+        }
+        List<String> names = objects.names();
+        member("a").refresh();
+        assertThat(objects.names()).isEqualTo(names);
+    }
+
+    /** Members of pool version 15 read only the object with the name of the key. */
+    @Test
+    void shouldRotateALockedKeyOnlyWhenAllMembersReadSupplements() {
+        poolVersion = PoolFeature.KEY_SUPPLEMENTS.since() - 1;
+        Member one = member("a");
+        one.store.put(NAME, MARKER.getBytes(UTF_8));
+        List<String> names = objects.names();
+        secret.with(2);
+        one.refresh();
+        objects.lock();
+        secret.with(3);
+
+        assertThatThrownBy(one::refresh).hasMessageContaining("when all members of the pool have been upgraded");
+        assertThat(one.keys.areUpToDate()).isFalse();
+        assertThat(objects.names()).isEqualTo(names);
+
+        poolVersion++;
+        one.refresh();
+        assertThat(one.keys.areUpToDate()).isTrue();
+    }
+
+    @Test
+    void shouldNotTakeTheLockOfItsKeyForThatOfTheObject() throws IOException {
+        poolVersion = PoolFeature.KEY_SUPPLEMENTS.since() - 1;
+        bucket = new LockedStore(objects);
+        Member one = member("a");
+
+        assertThatThrownBy(() -> one.store.putOnce(NAME, MARKER.getBytes(UTF_8)))
+                .isInstanceOf(ObjectStoreException.class);
+        one.store.putOnce(NAME, MARKER.getBytes(UTF_8));
+
+        assertThat(read(member("b").store, NAME)).isEqualTo(MARKER);
+    }
+
+    @Test
+    void shouldRepairADamagedKeyThatIsLocked() throws IOException {
+        member("a").store.put(NAME, MARKER.getBytes(UTF_8));
+        objects.put(objects.names().getFirst(), "damaged".getBytes(UTF_8));
+        objects.lock();
+
+        member("a").store.put("second", MARKER.getBytes(UTF_8));
+
+        assertThat(read(member("b").store, NAME)).isEqualTo(MARKER);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +43,11 @@ final class GcsServer implements AutoCloseable {
     private final Queue<Integer> faults = new ConcurrentLinkedQueue<>();
     private final AtomicInteger token = new AtomicInteger();
     private final HttpServer server;
+    private final AtomicBoolean losesResponse = new AtomicBoolean();
     private long generation;
+
+    /** The error for an overwrite or a deletion; null if they are allowed. */
+    private volatile JsonObject lockError;
 
     GcsServer(String... names) throws IOException {
         for (String name : names) {
@@ -62,6 +67,19 @@ final class GcsServer implements AutoCloseable {
     /** The next requests get these statuses. */
     void failWith(Integer... statuses) {
         faults.addAll(List.of(statuses));
+    }
+
+    void lock() {
+        lock("retentionPolicyNotMet", "The object is retained");
+    }
+
+    void lock(String reason, String message) {
+        JsonArray causes = JsonArray.of(JsonObject.of("reason", reason, "message", message));
+        lockError = JsonObject.of("error", JsonObject.of("code", 403, "message", message, "errors", causes));
+    }
+
+    void loseNextResponse() {
+        losesResponse.set(true);
     }
 
     void expireToken() {
@@ -94,6 +112,8 @@ final class GcsServer implements AutoCloseable {
                 list(exchange, buckets.get(path.group(1)));
             } else if (exchange.getRequestMethod().equals("GET")) {
                 get(exchange, buckets.get(path.group(1)).get(path.group(2)), fault == BREAK);
+            } else if (lockError != null && buckets.get(path.group(1)).containsKey(path.group(2))) {
+                respond(exchange, 403, lockError);
             } else if (buckets.get(path.group(1)).remove(path.group(2)) == null) {
                 reject(exchange, 404);
             } else {
@@ -110,9 +130,13 @@ final class GcsServer implements AutoCloseable {
                 .map(part -> part.split("\r\n\r\n", 2)[1].getBytes(StandardCharsets.ISO_8859_1))
                 .toList();
         JsonObject object = new JsonObject(new String(parts.getFirst(), StandardCharsets.UTF_8));
-        if (Base64.getEncoder().encodeToString(Digests.md5(parts.getLast())).equals(object.getString("md5Hash"))) {
+        if (lockError != null && bucket.containsKey(object.getString("name"))) {
+            respond(exchange, 403, lockError);
+        } else if (Base64.getEncoder()
+                .encodeToString(Digests.md5(parts.getLast()))
+                .equals(object.getString("md5Hash"))) {
             bucket.put(object.getString("name"), new Stored(parts.getLast(), ++generation));
-            respond(exchange, 200, object);
+            respond(exchange, losesResponse.getAndSet(false) ? 503 : 200, object);
         } else {
             reject(exchange, 400);
         }

@@ -3,8 +3,8 @@ package dev.tepui.storage.archive.objectstore.gcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.api.client.http.javanet.ConnectionFactory;
+import dev.tepui.storage.archive.objectstore.LockedStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStore;
-import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @IntegrationTest
-class GcsStoreTest extends ObjectStoreContract {
+class GcsStoreTest extends LockedStoreContract {
     @TempDir
     private Path secret;
 
@@ -62,6 +62,16 @@ class GcsStoreTest extends ObjectStoreContract {
     @Override
     protected ObjectStores stores() {
         return stores;
+    }
+
+    @Override
+    protected void lock() {
+        server.lock();
+    }
+
+    @Override
+    protected void loseNextResponse() {
+        server.loseNextResponse();
     }
 
     @Test
@@ -125,6 +135,26 @@ class GcsStoreTest extends ObjectStoreContract {
         server.failWith(status);
 
         assertFailure(kind, advice, () -> stores.ofPool().put("a", text("x")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "objectUnderActiveHold, Object 'a' is on hold",
+        "forbidden, Object 'a' is subject to bucket's retention policy and cannot be deleted or overwritten"
+    })
+    void shouldRecognizeEveryFormOfALock(String reason, String message) {
+        stores.ofPool().put("a", text("x"));
+        server.lock(reason, message);
+
+        assertThat(stores.ofPool().tryDelete("a")).isFalse();
+    }
+
+    @Test
+    void shouldNotTakeDeniedAccessForALock() {
+        stores.ofPool().put("a", text("x"));
+        server.lock("forbidden", "The caller does not have storage.objects.delete access");
+
+        assertFailure(Kind.DENIED, "objectUser", () -> stores.ofPool().putOnce("a", text("x")));
     }
 
     @Test

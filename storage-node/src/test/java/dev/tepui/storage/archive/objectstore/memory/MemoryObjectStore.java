@@ -14,11 +14,16 @@ import java.util.function.Predicate;
 public final class MemoryObjectStore implements ObjectStore {
     private final ConcurrentNavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private volatile ObjectStoreException failure;
-    private volatile boolean locked;
+    private volatile Predicate<String> locked = name -> false;
 
     /** From now on objects can be neither overwritten nor deleted, as under a bucket's retention policy. */
     public void lock() {
-        locked = true;
+        lock(name -> true);
+    }
+
+    /** Replaces the choice of locked objects, as when the locks of the older ones expire. */
+    public void lock(Predicate<String> names) {
+        locked = names;
     }
 
     /** Makes every later call fail; null clears the fault. */
@@ -70,8 +75,8 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     private void checkLock(String name) {
-        if (locked && objects.containsKey(name)) {
-            throw new ObjectStoreException(ObjectStoreException.Kind.DENIED, "object " + name + " is locked", null);
+        if (locked.test(name) && objects.containsKey(name)) {
+            throw new ObjectStoreException(ObjectStoreException.Kind.LOCKED, "object " + name + " is locked", null);
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -47,6 +48,8 @@ final class S3Server implements AutoCloseable {
     private final HttpServer server;
     private final String scheme;
     private volatile Fault fault = exchange -> false;
+    private final AtomicBoolean losesResponse = new AtomicBoolean();
+    private volatile boolean isLocked;
 
     S3Server(String... names) throws IOException {
         this(null, names);
@@ -83,6 +86,15 @@ final class S3Server implements AutoCloseable {
         fault = next;
     }
 
+    /** Rejects overwrites and deletions, as Google Cloud Storage does behind its S3-compatible API. */
+    void lock() {
+        isLocked = true;
+    }
+
+    void loseNextResponse() {
+        losesResponse.set(true);
+    }
+
     /** The objects of a bucket, for the test to change. */
     NavigableMap<String, byte[]> bucket(String name) {
         return buckets.get(name);
@@ -117,14 +129,17 @@ final class S3Server implements AutoCloseable {
                 reject(exchange, 404, "NoSuchBucket");
             } else if (path.length == 1 || path[1].isEmpty()) {
                 list(exchange, bucket);
+            } else if (isLocked
+                    && bucket.containsKey(path[1])
+                    && !exchange.getRequestMethod().equals("GET")) {
+                reject(exchange, 403, "RetentionPolicyNotMet");
             } else {
                 object(exchange, bucket, path[1]);
             }
         }
     }
 
-    private static void object(HttpExchange exchange, NavigableMap<String, byte[]> bucket, String key)
-            throws IOException {
+    private void object(HttpExchange exchange, NavigableMap<String, byte[]> bucket, String key) throws IOException {
         switch (exchange.getRequestMethod()) {
             case "PUT" -> put(exchange, bucket, key);
             case "GET" -> get(exchange, bucket.get(key));
@@ -136,7 +151,7 @@ final class S3Server implements AutoCloseable {
         }
     }
 
-    private static void put(HttpExchange exchange, NavigableMap<String, byte[]> bucket, String key) throws IOException {
+    private void put(HttpExchange exchange, NavigableMap<String, byte[]> bucket, String key) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         boolean plain = Stream.of("Content-Encoding", "X-Amz-Trailer", "Expect", "Transfer-Encoding")
                 .noneMatch(exchange.getRequestHeaders()::containsKey);
@@ -146,7 +161,7 @@ final class S3Server implements AutoCloseable {
             reject(exchange, 400, "BadDigest");
         } else {
             bucket.put(key, body);
-            respond(exchange, 200, new byte[0]);
+            respond(exchange, losesResponse.getAndSet(false) ? 503 : 200, new byte[0]);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.tepui.storage.archive.objectstore.ObjectStoreContract;
+import dev.tepui.storage.archive.objectstore.LockedStoreContract;
 import dev.tepui.storage.archive.objectstore.ObjectStoreException.Kind;
 import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @IntegrationTest
-class S3StoreTest extends ObjectStoreContract {
+class S3StoreTest extends LockedStoreContract {
     private static final Timeouts SHORT =
             new Timeouts(Duration.ofMillis(500), Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofSeconds(1));
 
@@ -74,6 +74,16 @@ class S3StoreTest extends ObjectStoreContract {
     @Override
     protected ObjectStores stores() {
         return stores;
+    }
+
+    @Override
+    protected void lock() {
+        server.lock();
+    }
+
+    @Override
+    protected void loseNextResponse() {
+        server.loseNextResponse();
     }
 
     @Test
