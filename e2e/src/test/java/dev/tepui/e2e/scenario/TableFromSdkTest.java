@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.e2e.client.DynamoDbClients;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
@@ -35,13 +38,15 @@ class TableFromSdkTest {
         }
     }
 
-    /** No import files are needed: the test only checks how the table is created, and that it is a normal table. */
     @ClusterTest
-    void shouldShowATableThatTheSdkImported(TestCluster cluster) {
+    void shouldShowATableThatTheSdkImported(TestCluster cluster) throws IOException {
         String name = cluster.uniqueName("imported");
+        Path objects = cluster.cluster().kubelet().claimDirectory(TestCluster.NAMESPACE, "objects");
+        Path bucket = Files.createDirectories(objects.resolve("imports"));
+        Files.writeString(bucket.resolve(name), "{\"Item\":{\"pk\":{\"S\":\"a\"}}}");
         try (DynamoDbClient client = cluster.dynamoDb()) {
             String arn = client.importTable(request -> request.inputFormat(InputFormat.DYNAMODB_JSON)
-                            .s3BucketSource(source -> source.s3Bucket("backups").s3KeyPrefix("no-such-file"))
+                            .s3BucketSource(source -> source.s3Bucket("imports").s3KeyPrefix(name))
                             .tableCreationParameters(table -> table.tableName(name)
                                     .billingMode(BillingMode.PAY_PER_REQUEST)
                                     .attributeDefinitions(AttributeDefinition.builder()

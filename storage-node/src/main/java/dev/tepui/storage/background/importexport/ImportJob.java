@@ -21,14 +21,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports the files in a bucket into a new table. The first part creates the table once it has verified that the bucket
- * is readable, and the other parts wait for that. Files are assigned to parts by name, so files that are added or
- * deleted during the import do not affect the others.
+ * Imports the files in a bucket into a new table. The first part creates the table once it has verified that the prefix
+ * has input, and the other parts wait for that. Files are assigned to parts by name, so files that are added or deleted
+ * during the import do not affect the others.
  */
 final class ImportJob implements JobWork {
     /**
@@ -46,6 +48,8 @@ final class ImportJob implements JobWork {
 
     /** The prefix of error reports. Objects under it are never imported. */
     static final String REPORTS = "tepui-import-errors/";
+
+    private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(gz|gzip|zst|zstd)");
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportJob.class);
 
@@ -108,14 +112,29 @@ final class ImportJob implements JobWork {
     private List<String> names(Job job, int part, ObjectStore bucket, ImportRequest wanted) {
         String reports = reports(job, wanted);
         List<String> names = new ArrayList<>();
+        AtomicBoolean hasInput = new AtomicBoolean();
         bucket.list(wanted.prefix(), entry -> {
-            boolean isIts = Math.floorMod(entry.name().hashCode(), job.parts()) == part;
-            if (isIts && entry.bytes() > 0 && !entry.name().startsWith(reports)) {
-                names.add(entry.name());
+            if (!isMarker(entry) && !entry.name().startsWith(reports)) {
+                hasInput.set(true);
+                if (Math.floorMod(entry.name().hashCode(), job.parts()) == part) {
+                    names.add(entry.name());
+                }
             }
             return true;
         });
+        if (!hasInput.get()) {
+            throw new JobFailedException(
+                    "S3NoSuchKey",
+                    "The bucket " + wanted.bucket() + " has no object with content under the prefix '" + wanted.prefix()
+                            + "'. Correct S3KeyPrefix, or upload the files first",
+                    null);
+        }
         return names;
+    }
+
+    /** Tools leave empty markers such as {@code _SUCCESS}. An empty compressed file is truncated instead. */
+    private static boolean isMarker(ObjectStore.Entry entry) {
+        return entry.bytes() == 0 && !COMPRESSED.matcher(entry.name()).matches();
     }
 
     /** A read-only bucket must not fail the import, so the place of the first error is logged instead. */
@@ -124,7 +143,7 @@ final class ImportJob implements JobWork {
             return;
         }
         try {
-            bucket.put(reports(job, parseRequest(job)) + job.id() + "/" + part + ".json", errors.report());
+            bucket.putOnce(reports(job, parseRequest(job)) + job.id() + "/" + part + ".json", errors.report());
         } catch (JobFailedException denied) {
             LOG.warn(
                     "cannot write the import error report to the bucket job={} part={} first={}",

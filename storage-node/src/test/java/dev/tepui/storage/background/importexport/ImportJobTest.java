@@ -9,6 +9,7 @@ import dev.tepui.storage.archive.objectstore.ObjectStores;
 import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
 import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.archive.objectstore.memory.LockedStore;
 import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
@@ -35,6 +36,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests import jobs on the real state machines. */
 @IntegrationTest
@@ -189,6 +193,47 @@ class ImportJobTest {
 
         assertThat(job.counts()).isEqualTo(new Job.Counts(1, 0, 0, 1));
         assertThat(job.failure().code()).isEqualTo("ItemValidationError");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b/file", "a/_SUCCESS"})
+    void shouldCreateNoTableFromAPrefixWithoutInput(String object) {
+        bucket().put(object, new byte[0]);
+
+        Job job = run("\"S3KeyPrefix\":\"a/\"", "CSV");
+
+        assertThat(job.status()).isEqualTo(Job.Status.FAILED);
+        assertThat(job.failure().code()).isEqualTo("S3NoSuchKey");
+        assertThat(job.failure().message()).contains("bucket mine", "prefix 'a/'");
+        assertThat(pool.current().get("people")).isNull();
+    }
+
+    @Test
+    void shouldImportTheExportOfAnEmptyTable() throws IOException {
+        bucket().put("data/a.json.gz", gzip(new byte[0]));
+
+        Job job = run("\"S3KeyPrefix\":\"data/\"", "DYNAMODB_JSON\",\"InputCompressionType\":\"GZIP");
+
+        assertThat(job.status()).isEqualTo(Job.Status.COMPLETED);
+    }
+
+    @Test
+    void shouldReportTruncatedAndEmptyFilesToALockedBucket() throws IOException {
+        byte[] member = gzip("{\"Item\":{\"id\":{\"N\":\"1\"}}}\n".getBytes(StandardCharsets.UTF_8));
+        byte[] truncated = Arrays.copyOf(member, member.length + 5);
+        System.arraycopy(member, 0, truncated, member.length, 5);
+        bucket().put("data/truncated", truncated);
+        bucket().put("data/empty.json.gz", new byte[0]);
+        jobs.close();
+        startJobs(LockedStore.ofAll(stores));
+
+        Job job = run("\"S3KeyPrefix\":\"data/\"", "DYNAMODB_JSON\",\"InputCompressionType\":\"GZIP");
+
+        assertThat(job.counts().items()).isEqualTo(1);
+        assertThat(job.counts().errors()).isEqualTo(2);
+        assertThat(job.failure().message())
+                .contains("The rest of the file cannot be read")
+                .endsWith("truncated");
     }
 
     @Test
