@@ -72,8 +72,8 @@ public final class PoolScreen {
     }
 
     private static String members(List<Member> members) {
-        TextTable table =
-                new TextTable().row("MEMBER", "ZONE", "STATE", "RESTARTS", "VERSION", "LEADERS", "LAG", "DATA", "DISK", "NODE");
+        TextTable table = new TextTable()
+                .row("MEMBER", "ZONE", "STATE", "RESTARTS", "VERSION", "LEADERS", "LAG", "DATA", "DISK", "NODE");
         for (Member member : members) {
             table.row(
                     member.name(),

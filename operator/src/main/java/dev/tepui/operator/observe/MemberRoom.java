@@ -78,7 +78,9 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
 
     /** Whether its own data fills its volume to a percentage, and a larger PVC would give it more room. */
     public boolean needsExpansion(int percent) {
-        return ownShare().filter(share -> share * 100 >= percent || member.disk().low()).isPresent()
+        return ownShare()
+                        .filter(share -> share * 100 >= percent || member.disk().low())
+                        .isPresent()
                 && !hasMostlyOtherData()
                 && capacity().stream()
                         .map(size -> member.disk().totalBytes() / size)
@@ -96,11 +98,12 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     }
 
     private Optional<Double> ownShare() {
-        return ownBytes().flatMap(own -> dataBytes()
-                .map(data -> data
-                        / Math.max(
-                                own + member.disk().freeBytes(),
-                                DISK_SHARE_MIN * member.disk().totalBytes())));
+        return ownBytes()
+                .flatMap(own -> dataBytes()
+                        .map(data -> data
+                                / Math.max(
+                                        own + member.disk().freeBytes(),
+                                        DISK_SHARE_MIN * member.disk().totalBytes())));
     }
 
     /** Kept tables do not count, because the member evicts them when it needs their space. */

@@ -38,8 +38,7 @@ public record ObservedGrowth(Optional<ClusterTopology> steadyNodes, List<String>
                 || PoolShape.of(pool).isChanging()
                 || observed.claims().values().stream().anyMatch(DataVolume::isExpanding);
         return new ObservedGrowth(
-                needsNodes ? nodes.read(client) : Optional.empty(),
-                isGrowing ? warnings(observed, client) : List.of());
+                needsNodes ? nodes.read(client) : Optional.empty(), isGrowing ? warnings(observed, client) : List.of());
     }
 
     /** Only events report a ResourceQuota or a full storage back end. */

@@ -41,8 +41,8 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
      * @param units the consumed units, relative to the members' estimated capacity; null without an estimate
      * @param provisioned the provisioned units of all tables, relative to the same capacity; null if the members do not
      *     report them
-     * @param disks the share of their volumes that the members' own data uses in the fullest zone;
-     *     null for a self-managed pool
+     * @param disks the share of their volumes that the members' own data uses in the fullest zone; null for a
+     *     self-managed pool
      * @param data the {@linkplain MemberRoom#dataShare data} of a self-managed pool in its fullest zone; otherwise null
      * @param kept what kept tables would add to {@code disks} or {@code data}
      * @param refusals whether a member has rejected requests because of overload
@@ -116,7 +116,8 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
                 provisioned(members.getFirst().provisioned(), loads, reads, writes),
                 isSelfManaged
                         ? null
-                        : inTheBusiestZone(members, member -> new MemberRoom(observed, member).diskShare(), member -> 1),
+                        : inTheBusiestZone(
+                                members, member -> new MemberRoom(observed, member).diskShare(), member -> 1),
                 isSelfManaged
                         ? inTheBusiestZone(members, member -> new MemberRoom(observed, member).dataShare(), member -> 1)
                         : null,

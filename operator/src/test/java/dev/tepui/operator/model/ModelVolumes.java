@@ -229,8 +229,8 @@ final class ModelVolumes {
     void limitExpansions(String sizeOrNull) {
         largest = sizeOrNull == null ? null : new Quantity(sizeOrNull);
         List.copyOf(claims.values()).stream()
-                .filter(claim ->
-                        "Bound".equals(claim.getStatus().getPhase()) && size(claim).compareTo(capacity(claim)) > 0)
+                .filter(claim -> "Bound".equals(claim.getStatus().getPhase())
+                        && size(claim).compareTo(capacity(claim)) > 0)
                 .forEach(claim -> change(claim.getMetadata().getName(), this::resize));
     }
 

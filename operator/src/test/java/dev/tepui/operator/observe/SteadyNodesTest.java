@@ -21,7 +21,8 @@ class SteadyNodesTest {
     void shouldListTheNodesOncePerPeriodForAllPools() {
         SteadyNodes nodes = new SteadyNodes(() -> now);
 
-        IntStream.range(0, 100).forEach(pool -> assertThat(nodes.from(this::list)).isPresent());
+        IntStream.range(0, 100)
+                .forEach(pool -> assertThat(nodes.from(this::list)).isPresent());
         assertThat(lists).isEqualTo(1);
 
         now = now.plusSeconds(30);

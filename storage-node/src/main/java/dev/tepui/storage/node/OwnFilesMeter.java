@@ -35,7 +35,8 @@ final class OwnFilesMeter {
     }
 
     PeriodicTask task(Scheduler scheduler) {
-        Executor thread = task -> scheduler.machine().newThread("file-meter", task).start();
+        Executor thread =
+                task -> scheduler.machine().newThread("file-meter", task).start();
         return new PeriodicTask(
                 "file-measuring", PERIOD_MILLIS, scheduler, () -> CompletableFuture.runAsync(this::measure, thread));
     }

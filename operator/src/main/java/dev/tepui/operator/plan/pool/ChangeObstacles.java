@@ -99,14 +99,17 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
      */
     private boolean lacksVolume(String name) {
         MemberPod pod = observed.pods().get(name);
-        Optional<PersistentVolumeClaim> claim = Optional.ofNullable(observed.claims().get(VolumeLabels.claimOf(name)))
+        Optional<PersistentVolumeClaim> claim = Optional.ofNullable(
+                        observed.claims().get(VolumeLabels.claimOf(name)))
                 .filter(found -> !found.isMarkedForDeletion() && !new VolumeGoal(observed).isOutdated(found));
         if (!pod.homeless() || claim.flatMap(DataVolume::capacityOf).isPresent()) {
             return false;
         }
-        return claim.filter(found -> found.getMetadata().getAnnotations().containsKey(PROVISIONER)).isPresent()
+        return claim.filter(found -> found.getMetadata().getAnnotations().containsKey(PROVISIONER))
+                        .isPresent()
                 || pod.trouble()
-                        .map(sentence -> NAMES.matcher(sentence.substring(sentence.indexOf(' '))).replaceAll(""))
+                        .map(sentence -> NAMES.matcher(sentence.substring(sentence.indexOf(' ')))
+                                .replaceAll(""))
                         .filter(ABOUT_VOLUMES.asPredicate())
                         .isPresent();
     }

@@ -213,8 +213,7 @@ record VolumeGoal(ObservedPool observed) {
     private boolean fits() {
         int percent = PoolShape.of(observed.pool()).isChanging() ? USED_PERCENT_MAX_WHILE_COPYING : USED_PERCENT_MAX;
         double limit = spec().size().getNumericalAmount().doubleValue() * percent / 100;
-        return observed.statuses().stream()
-                .allMatch(member -> new MemberRoom(observed, member).neededBytes() <= limit);
+        return observed.statuses().stream().allMatch(member -> new MemberRoom(observed, member).neededBytes() <= limit);
     }
 
     private Optional<PoolMembership> recorded() {

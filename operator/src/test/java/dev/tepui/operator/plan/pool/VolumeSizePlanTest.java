@@ -51,7 +51,11 @@ class VolumeSizePlanTest {
 
     /** Adds a member's report of its volume usage. Null omits the usage, as an older release does. */
     private void reports(String member, Integer usedPercent) {
-        reportsDisk(member, usedPercent == null ? null : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0, (long) usedPercent));
+        reportsDisk(
+                member,
+                usedPercent == null
+                        ? null
+                        : new NodeStatus.Disk(100, 100 - usedPercent, false, null, 0, (long) usedPercent));
     }
 
     private void reportsDisk(String member, NodeStatus.Disk disk) {
@@ -105,7 +109,9 @@ class VolumeSizePlanTest {
         has("a", "10Gi", "10Gi");
         reportsDisk("a", new NodeStatus.Disk(100, 9, true, null, 0, 70L));
 
-        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("14Gi"), 89, 25)).expand()).hasSize(1);
+        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("14Gi"), 89, 25))
+                        .expand())
+                .hasSize(1);
     }
 
     @Test
@@ -113,7 +119,9 @@ class VolumeSizePlanTest {
         has("data-a", "23Gi", "23Gi");
         reportsDisk("a", new NodeStatus.Disk(15L << 30, 2L << 30, false, null, 0, 12L << 30));
 
-        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("100Gi"), 60, 50)).expand()).isEmpty();
+        assertThat(decide("10Gi", new PoolStorageGrowth(new Quantity("100Gi"), 60, 50))
+                        .expand())
+                .isEmpty();
     }
 
     @Test

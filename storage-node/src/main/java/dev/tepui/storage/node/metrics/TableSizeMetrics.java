@@ -55,7 +55,8 @@ public final class TableSizeMetrics extends Collector {
                 int tables = 0;
                 for (Table table : sources.catalogue().get().tables().values()) {
                     String label = tables++ < TableLabels.TABLES_MAX ? table.name() : TableLabels.others(table.name());
-                    sizes.merge(List.of(label, ofGroup), statistics(group, table.number()), ReadReply.StatisticsAre::plus);
+                    sizes.merge(
+                            List.of(label, ofGroup), statistics(group, table.number()), ReadReply.StatisticsAre::plus);
                     indexes(table)
                             .forEach((index, number) -> indexes.merge(
                                     List.of(label, TableLabels.isTableName(label) ? index : "", ofGroup),

@@ -132,7 +132,10 @@ class AdminServerTest {
         status.add(StatusSections.poolVersion(
                 () -> new VersionState(1, 2, List.of("default-b-0.default-members.shop.svc"))));
         status.add(StatusSections.disk(
-                () -> new Disk(10_737_418_240L, 8_000_000_000L, false, false), () -> DiskHealth.HEALTHY, () -> 4_096, () -> OptionalLong.of(2_500_000_000L)));
+                () -> new Disk(10_737_418_240L, 8_000_000_000L, false, false),
+                () -> DiskHealth.HEALTHY,
+                () -> 4_096,
+                () -> OptionalLong.of(2_500_000_000L)));
         status.add(StatusSections.load(() -> Optional.of(new MemberLoad(
                 1.5, 0.4321, 1_200, 300.25, OptionalDouble.of(977.7), 0.25, 2, OptionalDouble.of(0.5), 0.4, 0.1))));
         status.add(StatusSections.objectStore(
