@@ -60,8 +60,21 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     double dataShare() {
         NodeStatus.IndexMemory indexes = member.indexMemory();
         return Math.max(
-                Math.max(diskShare(), sizeShare()) * 100 / percent,
+                Math.max(diskShare(), sizeShare()) * 100 / cellAtPercent(),
                 indexes == null ? 0 : (double) indexes.bytes() / indexes.capacityBytes());
+    }
+
+    /** The share of its volume at which it needs another cell. */
+    int cellAtPercent() {
+        PoolStorageGrowth growth = storage().growth();
+        return growth == null
+                ? CELL_AT_PERCENT
+                : Math.min(CELL_AT_PERCENT_MAX, growth.atUsedPercent() + CELL_AFTER_PERCENT);
+    }
+
+    /** What its kept tables would add to {@link #diskShare}. */
+    double keptShare() {
+        return roomBytes().map(room -> member.disk().keptBytes() / room).orElse(0.0);
     }
 
     /** The share of its room on the disk that its data uses. Requires a reported load. */
@@ -98,12 +111,12 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     }
 
     private Optional<Double> ownShare() {
-        return ownBytes()
-                .flatMap(own -> dataBytes()
-                        .map(data -> data
-                                / Math.max(
-                                        own + member.disk().freeBytes(),
-                                        DISK_SHARE_MIN * member.disk().totalBytes())));
+        return roomBytes().flatMap(room -> dataBytes().map(data -> data / room));
+    }
+
+    private Optional<Double> roomBytes() {
+        NodeStatus.Disk disk = member.disk();
+        return ownBytes().map(own -> Math.max(own + disk.freeBytes(), DISK_SHARE_MIN * disk.totalBytes()));
     }
 
     /** Kept tables do not count, because the member evicts them when it needs their space. */

@@ -100,6 +100,14 @@ class PoolLoadTest {
     }
 
     @Test
+    void shouldMeasureKeptTablesSeparately() {
+        reports("a", "", LOAD_OF_A + ",'disk':{'totalBytes':100,'freeBytes':30,'ownBytes':70,'keptBytes':45}");
+
+        assertThat(load().shares().disks()).isCloseTo(0.25, within(0.001));
+        assertThat(load().withKeptTables().shares().disks()).isCloseTo(0.7, within(0.001));
+    }
+
+    @Test
     void shouldDiscountOnlyTheCpuThatAJobCanExplain() {
         reports("a", "", LOAD_OF_A.replace("'refused':", "'jobCost':0.3,'refused':"));
         reports("b", "", LOAD_OF_B.replace("'refused':", "'clientCost':0.1,'refused':"));
