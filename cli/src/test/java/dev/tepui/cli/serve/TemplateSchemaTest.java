@@ -33,12 +33,12 @@ class TemplateSchemaTest {
     @BeforeAll
     static void readResources() throws IOException {
         resources = new ObjectMapper()
-                .valueToTree(DefinitionFile.read(Path.of("src/test/resources/serve/applied-properties.yaml"))
+                .valueToTree(DefinitionFile.read(Path.of("src/test/resources/schemas/applied-properties.yaml"))
                         .getFirst());
     }
 
     @ParameterizedTest
-    @CsvFileSource(resources = "/serve/table-schemas.txt", delimiter = ' ')
+    @CsvFileSource(resources = "/schemas/table-schemas.txt", delimiter = ' ')
     void shouldApplyAPropertyOrNameItInANotice(String type, String property) throws IOException {
         JsonPointer pointer = JsonPointer.compile("/Properties" + property);
         List<JsonNode> ofType = resources
