@@ -65,11 +65,16 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     }
 
     /** The share of its volume at which it needs another cell. */
-    int cellAtPercent() {
+    private int cellAtPercent() {
         PoolStorageGrowth growth = storage().growth();
         return growth == null
                 ? CELL_AT_PERCENT
                 : Math.min(CELL_AT_PERCENT_MAX, growth.atUsedPercent() + CELL_AFTER_PERCENT);
+    }
+
+    /** What its kept tables would add to {@link #dataShare}. */
+    double keptDataShare() {
+        return keptShare() * 100 / cellAtPercent();
     }
 
     /** What its kept tables would add to {@link #diskShare}. */

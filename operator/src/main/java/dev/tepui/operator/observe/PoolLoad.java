@@ -114,20 +114,15 @@ public record PoolLoad(Instant at, int cells, boolean moving, Shares shares) {
                                 : member.load().processors()),
                 Double.isInfinite(reads) && Double.isInfinite(writes) ? null : units,
                 provisioned(members.getFirst().provisioned(), loads, reads, writes),
-                isSelfManaged
-                        ? null
-                        : inTheBusiestZone(
-                                members, member -> new MemberRoom(observed, member).diskShare(), member -> 1),
-                isSelfManaged
-                        ? inTheBusiestZone(members, member -> new MemberRoom(observed, member).dataShare(), member -> 1)
-                        : null,
-                inTheBusiestZone(
-                        members, member -> keptShare(new MemberRoom(observed, member), isSelfManaged), member -> 1),
+                isSelfManaged ? null : inTheFullestZone(observed, members, MemberRoom::diskShare),
+                isSelfManaged ? inTheFullestZone(observed, members, MemberRoom::dataShare) : null,
+                inTheFullestZone(observed, members, isSelfManaged ? MemberRoom::keptDataShare : MemberRoom::keptShare),
                 loads.stream().anyMatch(load -> load.refused() > 0));
     }
 
-    private static double keptShare(MemberRoom room, boolean isSelfManaged) {
-        return isSelfManaged ? room.keptShare() * 100 / room.cellAtPercent() : room.keptShare();
+    private static double inTheFullestZone(
+            ObservedPool observed, List<NodeStatus> members, ToDoubleFunction<MemberRoom> share) {
+        return inTheBusiestZone(members, member -> share.applyAsDouble(new MemberRoom(observed, member)), member -> 1);
     }
 
     /**

@@ -172,6 +172,10 @@ final class AutoscalingStatusOf {
         if (cells() <= bounds.minCells()) {
             return notAbove + ", and the pool is at minCells.";
         }
+        if (LoadSignal.of(bounds).stream().anyMatch(signal -> new SignalHistory(signal, loads).isHeldByKeptTables())) {
+            return notAbove + ". The pool keeps its cells, because deleted tables need their space until their undo"
+                    + " period ends. `kubectl tepui purge` ends it early.";
+        }
         String notBelow = signals.stream()
                 .filter(signal -> signal.scaleInTime() == null)
                 .map(PoolAutoscalingSignal::name)

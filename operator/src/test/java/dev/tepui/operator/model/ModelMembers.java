@@ -33,6 +33,9 @@ final class ModelMembers {
     /** The size of one copy of all data. Members report their load unless it is 0. */
     long dataBytes;
 
+    /** The part of {@link #dataBytes} that belongs to kept tables. */
+    long keptBytes;
+
     /** The size of the disk of which each volume is a directory; 0 if each has a file system of its own. */
     long sharedDiskBytes;
 
@@ -210,7 +213,8 @@ final class ModelMembers {
             return new NodeStatus.Disk(usedBytes + otherBytes + 1, 1, false, null, 0, usedBytes);
         }
         long free = Math.max(0, sizeOf(pod) - bytesOf(pod) - otherBytes);
-        return new NodeStatus.Disk(sizeOf(pod), free, free < sizeOf(pod) / 10, null, 0, bytesOf(pod));
+        long kept = Math.min(bytesOf(pod), keptBytes / usedCells);
+        return new NodeStatus.Disk(sizeOf(pod), free, free < sizeOf(pod) / 10, null, kept, bytesOf(pod));
     }
 
     private NodeStatus.Load load(ModelPod pod) {

@@ -93,6 +93,22 @@ class SelfManagedPoolTest {
     }
 
     @Test
+    void shouldKeepTheCellOfADeletedTableUntilItIsPurged() {
+        start(1, "abc");
+        writeUntil(26 * GIB);
+
+        cluster.members.keptBytes = 25 * GIB;
+        run(Duration.ofMinutes(35));
+        assertThat(cells()).isEqualTo(2);
+        assertThat(cluster.pool.getStatus().getAutoscaling().message()).contains("deleted tables need their space");
+
+        cluster.members.keptBytes = 0;
+        cluster.members.dataBytes = GIB;
+        run(Duration.ofMinutes(32));
+        assertThat(cells()).isEqualTo(1);
+    }
+
+    @Test
     void shouldAddCellsIfTheClassCannotExpandAndReportTheLimit() {
         start(1, "abc");
         cluster.volumes.expands = false;

@@ -71,6 +71,13 @@ class AutoscalingStatusOfTest {
     }
 
     @Test
+    void shouldSayThatKeptTablesPreventScalingIn() {
+        poll(new Shares(0.1, null, 0.0, 0.1, null, 0.5, false));
+
+        assertThat(status.message()).contains("deleted tables need their space", "kubectl tepui purge");
+    }
+
+    @Test
     void shouldShowThrottling() {
         runFor(1, () -> 0.4);
         assertThat(signal("Throttling").throttled()).isFalse();

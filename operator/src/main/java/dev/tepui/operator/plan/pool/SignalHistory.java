@@ -42,6 +42,13 @@ public record SignalHistory(LoadSignal signal, List<PoolLoad> loads) {
                 .timerStart(value -> value < low, value -> value <= tolerated);
     }
 
+    /** Whether the latest value would be below the scale-in threshold without kept tables, and is not with them. */
+    public boolean isHeldByKeptTables() {
+        PoolLoad latest = loads.getLast();
+        double low = signal.scaleInThreshold(latest.cells());
+        return valueIn(latest) < low && valueIn(latest.withKeptTables()) >= low;
+    }
+
     /** A timer runs while the samples are beyond a threshold, or are tolerated and their average is beyond it. */
     private Optional<Instant> timerStart(DoublePredicate isBeyond, DoublePredicate isTolerated) {
         int start = -1;
