@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers in memory which items a replica has written last, so that caches can ask what has changed. Of older writes
- * it remembers only the tables, so one table's burst does not invalidate the others. Every replica keeps a journal,
- * which lets the caches survive a failover. Thread-safe.
+ * Remembers in memory which items a replica has written last, so that caches and followers can ask what has changed. Of
+ * older writes it remembers only the tables, so one table's burst does not invalidate the others. Every replica keeps a
+ * journal, which lets the caches survive a failover. Thread-safe.
  */
 final class WriteJournal {
     static final int WRITES_MAX = 4096;

@@ -61,6 +61,14 @@ public record WrittenKeys(
         return new WrittenKeys(index, firstHash, lastHash, false, List.of(), List.of());
     }
 
+    /** Whether the group owns an item, and has certainly not changed it. */
+    public boolean excludes(ItemKey key) {
+        return isComplete
+                && owns(key.hash())
+                && !tables.contains(key.table())
+                && !fingerprints.contains(fingerprint(key));
+    }
+
     /** Whether the group owns a hash. */
     public boolean owns(int hash) {
         return hash >= firstHash && hash <= lastHash;

@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Routes every request to a replica that can serve it: the local leader, a remote leader or, for an eventually
- * consistent read, the nearest replica. See {@link WriteCall} for why writes are safe to retry.
+ * Routes every request to a replica that can serve it: the local leader, a remote leader, a {@linkplain FollowerReads
+ * local follower} or, for an eventually consistent read, the nearest replica. See {@link WriteCall} for why writes are
+ * safe to retry.
  */
 public final class Router implements Groups {
     /**
@@ -61,6 +62,7 @@ public final class Router implements Groups {
     private final Admission admission;
     private final ApplyBacklog backlog;
     private final LocalExecution execution;
+    private final FollowerReads followers = new FollowerReads(this);
     private final RoutingHints targets;
     private final FailureLog failures;
 
@@ -154,17 +156,15 @@ public final class Router implements Groups {
 
     private CompletionStage<ReadReply> respond(
             int group, Read read, boolean consistent, long deadlineMillis, Timeline time) {
+        if (consistent && read instanceof Read.GetItem get) {
+            return followers
+                    .tryRead(group, get, time)
+                    .thenCompose(reply -> reply == null
+                            ? readFromLeader(group, read, deadlineMillis, time)
+                            : CompletableFuture.completedFuture(reply));
+        }
         if (consistent) {
-            return start(new LeaderCall<>(
-                    this,
-                    group,
-                    new LeaderCall.LeaderQuery<>(
-                            MessageKind.READ_CONSISTENT,
-                            ReadCodec.encode(read),
-                            leader -> leader.readBarrier().thenCompose(ignored -> readLocally(group, read, time)),
-                            ReadCodec::decodeReadReply),
-                    deadlineMillis,
-                    time));
+            return readFromLeader(group, read, deadlineMillis, time);
         }
         if (!parts.local().serves(group)) {
             return start(new NearRead(this, group, read, deadlineMillis, time));
@@ -177,6 +177,19 @@ public final class Router implements Groups {
         return response.exceptionallyCompose(failure -> parts.local().serves(group)
                 ? CompletableFuture.failedFuture(failure)
                 : start(new NearRead(this, group, read, deadlineMillis, time)));
+    }
+
+    private CompletionStage<ReadReply> readFromLeader(int group, Read read, long deadlineMillis, Timeline time) {
+        return start(new LeaderCall<>(
+                this,
+                group,
+                new LeaderCall.LeaderQuery<>(
+                        MessageKind.READ_CONSISTENT,
+                        ReadCodec.encode(read),
+                        leader -> leader.readBarrier().thenCompose(ignored -> readLocally(group, read, time)),
+                        ReadCodec::decodeReadReply),
+                deadlineMillis,
+                time));
     }
 
     /**
