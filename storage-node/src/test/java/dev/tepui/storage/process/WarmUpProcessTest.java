@@ -24,6 +24,8 @@ class WarmUpProcessTest {
                 .withInZone("a", Map.of("TEPUI_WARM_UP_SECONDS", "2"))) {
             pool.form();
             NodeProcess preferred = pool.nodes.getFirst();
+            pool.awaitReady(preferred);
+            assertThat(preferred.log()).as("the log of a new pool").doesNotContain("the warm-up has ended");
             // Each of the 16 requests runs at least once, unless the machine is too busy for the time limit.
             await().pollInSameThread().atMost(PoolOfProcesses.PATIENCE).untilAsserted(() -> {
                 preferred.terminate();

@@ -168,6 +168,12 @@ public interface Replica {
     void campaign();
 
     /**
+     * Like {@link #campaign}, but waits for all voters, because a member that bootstraps after the first election joins
+     * without replicas.
+     */
+    default void campaignInNewPool() {}
+
+    /**
      * Leader only: removes a voter. Completes when no configuration that contains it is in effect, as defined by
      * {@link #voters}. No-op if absent.
      */

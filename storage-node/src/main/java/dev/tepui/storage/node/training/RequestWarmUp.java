@@ -71,6 +71,11 @@ public final class RequestWarmUp implements NodeExtension {
 
     @Override
     public CompletionStage<Void> prepare() {
+        if (node.pool().membership().isNewPool()) {
+            // No other member could serve the first clients meanwhile.
+            isWarm = true;
+            return CompletableFuture.completedFuture(null);
+        }
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
             try {

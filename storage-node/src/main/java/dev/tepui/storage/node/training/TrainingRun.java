@@ -2,6 +2,7 @@ package dev.tepui.storage.node.training;
 
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
+import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.node.NodeOpener;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -101,7 +102,7 @@ public final class TrainingRun {
                 Base64.getEncoder().encode(key));
         List<Node> nodes = ZONES.stream()
                 .map(zone -> Configuration.from(environment(zone)))
-                .map(configuration -> NodeOpener.open(configuration, RequestWarmUp.of(configuration)))
+                .map(configuration -> NodeOpener.open(configuration, NodeExtension.NONE))
                 .toList();
         nodes.forEach(Node::start);
         for (String zone : ZONES) {
@@ -141,7 +142,6 @@ public final class TrainingRun {
                 "TEPUI_PORT_ADMIN", Integer.toString(adminPort)));
         // Transactions across groups have their own code.
         environment.put("TEPUI_GROUPS", "3");
-        environment.put("TEPUI_WARM_UP_SECONDS", "1");
         // The disk of a build machine may have less free space than a tenth.
         environment.put("TEPUI_DISK_RESERVE_BYTES", Long.toString(1L << 30));
         environment.put("TEPUI_ENCRYPTION_DIR", directory.resolve("keys").toString());

@@ -1,9 +1,11 @@
 package dev.tepui.storage.pool.membership;
 
 import dev.tepui.storage.group.consensus.Consensus;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
+import dev.tepui.storage.model.pool.PreferredLeaders;
 import dev.tepui.storage.pool.message.MessageDispatcher;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.OperationalException;
@@ -152,6 +154,11 @@ public final class Membership {
         return Optional.ofNullable(record().poolId());
     }
 
+    /** Whether this process has taken part in the pool's bootstrap, rather than joined or restarted later. */
+    public boolean isNewPool() {
+        return bootstrap.isNewPool();
+    }
+
     /** Completes when the phase is MEMBER. Fails if the node can never reach it and must stop. */
     public CompletionStage<Void> complete() {
         return complete;
@@ -216,7 +223,21 @@ public final class Membership {
                 "all replicas are running member={} groups={}",
                 record().node(),
                 localGroups().size());
+        if (isNewPool()) {
+            campaignWherePreferred();
+        }
         complete.complete(null);
+    }
+
+    /** Saves an election timeout. With several cells, the members of the others need that time for their bootstrap. */
+    private void campaignWherePreferred() {
+        Placement placement = parts.placement().get();
+        if (placement.members().cells() == 1) {
+            parts.consensus().replicas().stream()
+                    .filter(replica ->
+                            PreferredLeaders.of(placement, replica.group()).equals(parts.self()))
+                    .forEach(Replica::campaignInNewPool);
+        }
     }
 
     /** Stops polling and joining. The consensus engine stops the replicas. */

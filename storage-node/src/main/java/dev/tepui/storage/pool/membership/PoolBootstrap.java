@@ -36,6 +36,7 @@ final class PoolBootstrap {
     private final Executor blocking;
     private final BooleanSupplier closed;
     private final Runnable onFormed;
+    private volatile boolean isNewPool;
 
     /**
      * Creates the bootstrap, which does nothing until {@link #form} or {@link #proceed} is called.
@@ -89,8 +90,14 @@ final class PoolBootstrap {
                 origin == Origin.FORMED ? Set.copyOf(parts.placement().get().groupsOf(parts.self())) : Set.of();
         int groups = origin == Origin.FORMED ? parts.placement().get().layout().initial() : 0;
         parts.directory().save(record().formedAs(poolId, origin, bootstrapped).withGroups(groups));
+        isNewPool = origin == Origin.FORMED;
         LOG.info("joined the pool member={} poolId={} origin={}", record().node(), poolId, origin);
         proceed();
+    }
+
+    /** Whether this process has taken part in the bootstrap. */
+    boolean isNewPool() {
+        return isNewPool;
     }
 
     /** Continues from the state on disk. */

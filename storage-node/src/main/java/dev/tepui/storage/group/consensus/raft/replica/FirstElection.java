@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the first election of a new group as soon as a majority of its replicas is running. A candidate that starts
- * too early does not retry until its vote times out more than a second later, so this class first checks that the
- * others are running.
+ * Starts the first election of a new group as soon as enough of its replicas are running. A candidate that starts too
+ * early does not retry until its vote times out more than a second later, so this class first checks that the others
+ * are running.
  */
 final class FirstElection {
     private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
@@ -36,15 +36,19 @@ final class FirstElection {
     /** After this time, JRaft's regular elections take over. */
     private static final long ABORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long NO_RETRY = -1;
+
     private final int group;
     private final NodeImpl node;
     private final RaftMessenger messenger;
+    private final boolean isOfNewPool;
     private final long begunNanos = System.nanoTime();
     private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     private final Set<PeerId> running = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean campaigned = new AtomicBoolean();
 
-    FirstElection(int group, NodeImpl node, RaftMessenger messenger) {
+    FirstElection(int group, NodeImpl node, RaftMessenger messenger, boolean isOfNewPool) {
+        this.isOfNewPool = isOfNewPool;
         this.group = group;
         this.node = node;
         this.messenger = messenger;
@@ -81,15 +85,16 @@ final class FirstElection {
 
     private void onVoterRunning(PeerId voter, int voters) {
         running.add(voter);
-        if (running.size() > voters / 2 && campaigned.compareAndSet(false, true)) {
+        int needed = isOfNewPool ? voters : voters / 2 + 1;
+        if (running.size() >= needed && campaigned.compareAndSet(false, true)) {
             // JRaft's lock may be held for the duration of a disk write.
             RaftThreads.execute(this::campaign);
         }
     }
 
     private void campaign() {
-        long term = Bootstrap.TERM;
-        while (term > 0 && node.getLeaderId() == null) {
+        long term = isOfNewPool ? 0 : Bootstrap.TERM;
+        while (term != NO_RETRY && node.getLeaderId() == null) {
             term = campaign(term);
         }
     }
@@ -111,7 +116,7 @@ final class FirstElection {
                                 instanceof TimeoutNowResponse rejected
                         && rejected.getTerm() > term
                 ? rejected.getTerm()
-                : 0;
+                : NO_RETRY;
     }
 
     /** Receives the response to a locally generated request. */

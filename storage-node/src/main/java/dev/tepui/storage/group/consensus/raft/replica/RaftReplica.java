@@ -402,7 +402,12 @@ public final class RaftReplica implements Replica, JRaftStateMachine.Listener {
 
     @Override
     public void campaign() {
-        new FirstElection(group, node, messenger).begin();
+        new FirstElection(group, node, messenger, false).begin();
+    }
+
+    @Override
+    public void campaignInNewPool() {
+        new FirstElection(group, node, messenger, true).begin();
     }
 
     @Override
