@@ -20,13 +20,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescription;
 
 /** Deletes a Table that has items, an index, a stream, a sink and PITR in the ways that people and GitOps tools do. */
 class UndoneDeletionTest {
@@ -135,7 +135,12 @@ class UndoneDeletionTest {
 
     private void fill() {
         put();
-        earliestRecoveryPoint = patiently().until(this::earliestRecoveryPoint, Objects::nonNull);
+        // Until the first recovery point, both times are the time at which PITR was enabled.
+        earliestRecoveryPoint = patiently()
+                .until(
+                        this::recovery,
+                        times -> times.latestRestorableDateTime().isAfter(times.earliestRestorableDateTime()))
+                .earliestRestorableDateTime();
     }
 
     /** Like {@code kubectl delete && kubectl apply}, and like a prune that is reverted. */
@@ -242,7 +247,7 @@ class UndoneDeletionTest {
         put();
         patiently().until(() -> count(Manifests.BY_DIGIT) == items && receiver.changes() == items);
         receiver.check();
-        assertThat(earliestRecoveryPoint()).isEqualTo(earliestRecoveryPoint);
+        assertThat(recovery().earliestRestorableDateTime()).isEqualTo(earliestRecoveryPoint);
     }
 
     private TableStatus apply(String resource) {
@@ -292,11 +297,10 @@ class UndoneDeletionTest {
                 .count();
     }
 
-    private Instant earliestRecoveryPoint() {
+    private PointInTimeRecoveryDescription recovery() {
         return client.describeContinuousBackups(table -> table.tableName(name))
                 .continuousBackupsDescription()
-                .pointInTimeRecoveryDescription()
-                .earliestRestorableDateTime();
+                .pointInTimeRecoveryDescription();
     }
 
     /** Waits until the original is the only kept table of its name. */
