@@ -57,6 +57,11 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldFinishNoChangeOfClassOnTheEmptyVolumesOfDeletedClaims() {
+        assertThatCode(new RandomUser(500_902_387)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldKeepAStatefulSetThatHasAdoptedItsPodsLate() {
         assertThatCode(new RandomUser(92_000_315)::runWithAccidents).doesNotThrowAnyException();
     }

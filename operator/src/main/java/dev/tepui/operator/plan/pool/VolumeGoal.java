@@ -144,11 +144,15 @@ record VolumeGoal(ObservedPool observed) {
                         .isPresent();
     }
 
-    /** A change lasts until its volumes exist, and no StatefulSet could create one of another class. */
+    /**
+     * A change lasts until its volumes exist, and no StatefulSet could create one of another class. Without quorum, the
+     * volumes may be empty substitutes for deleted PVCs, which a user is about to reattach.
+     */
     private boolean isClassPending() {
         PoolShape shape = PoolShape.of(observed.pool());
         return changesClass()
-                && !(holdsForAll(claim -> hasClass(claim) && !DataVolume.isEmpty(claim))
+                && !(observed.hasAllLeaders()
+                        && holdsForAll(claim -> hasClass(claim) && !DataVolume.isEmpty(claim))
                         && shape.runningZones().stream()
                                 .map(zone -> observed.statefulSets()
                                         .get(shape.names().statefulSet(zone.name())))
