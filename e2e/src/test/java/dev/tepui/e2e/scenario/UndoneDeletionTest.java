@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescription;
 
 /** Deletes a Table that has items, an index, a stream, a sink and PITR in the ways that people and GitOps tools do. */
 class UndoneDeletionTest {
@@ -135,12 +134,10 @@ class UndoneDeletionTest {
 
     private void fill() {
         put();
-        // Until the first recovery point, both times are the time at which PITR was enabled.
-        earliestRecoveryPoint = patiently()
-                .until(
-                        this::recovery,
-                        times -> times.latestRestorableDateTime().isAfter(times.earliestRestorableDateTime()))
-                .earliestRestorableDateTime();
+        // Until there is a recovery point, the API reports the second in which the table was created.
+        Instant created =
+                client.describeTable(table -> table.tableName(name)).table().creationDateTime();
+        earliestRecoveryPoint = patiently().until(this::earliestRecoveryPoint, created::isBefore);
     }
 
     /** Like {@code kubectl delete && kubectl apply}, and like a prune that is reverted. */
@@ -247,7 +244,7 @@ class UndoneDeletionTest {
         put();
         patiently().until(() -> count(Manifests.BY_DIGIT) == items && receiver.changes() == items);
         receiver.check();
-        assertThat(recovery().earliestRestorableDateTime()).isEqualTo(earliestRecoveryPoint);
+        assertThat(earliestRecoveryPoint()).isEqualTo(earliestRecoveryPoint);
     }
 
     private TableStatus apply(String resource) {
@@ -297,10 +294,11 @@ class UndoneDeletionTest {
                 .count();
     }
 
-    private PointInTimeRecoveryDescription recovery() {
+    private Instant earliestRecoveryPoint() {
         return client.describeContinuousBackups(table -> table.tableName(name))
                 .continuousBackupsDescription()
-                .pointInTimeRecoveryDescription();
+                .pointInTimeRecoveryDescription()
+                .earliestRestorableDateTime();
     }
 
     /** Waits until the original is the only kept table of its name. */
