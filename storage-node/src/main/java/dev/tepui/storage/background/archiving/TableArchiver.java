@@ -129,7 +129,8 @@ final class TableArchiver {
         }
         if (known == null && TableArchive.hasUndoLog(archived.archive())) {
             // A reader needs every change since the capture began, and must notice if the first ones are missing.
-            writer.changes(Position.START, passed, 0, List.of());
+            // The progress is also null if the backup has just ended, and a longer file would then hide changes.
+            writer.changes(Position.START, capture.from(), 0, List.of());
         }
         // A new group's changes up to its split are in its parent's part of the archive.
         Position from = passed.isAfter(before.copied()) ? passed : before.copied();

@@ -34,10 +34,12 @@ import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.simulation.delivery.FaultFreeGroups;
 import dev.tepui.storage.simulation.delivery.FlakyGroups;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +100,7 @@ final class ArchiveTaskFixture {
                         FakePoolTime.of(() -> time.nowMillis())),
                 group -> leads,
                 time,
-                new SameThread(),
+                threadsThatRun(new ArrayDeque<>()),
                 new ArchiveContext.Location(storeOrNull, () -> Optional.of(pool)),
                 observer(),
                 new ArchiveContext.Pace(copyMillis));
@@ -119,8 +121,13 @@ final class ArchiveTaskFixture {
         };
     }
 
+    /** Returns threads that run one of the queued actions after each call to a group. */
+    ArchiveThreads threadsThatRun(Queue<Runnable> actions) {
+        return new SameThread(actions);
+    }
+
     /** Runs every task immediately on the calling thread. */
-    private static final class SameThread implements ArchiveThreads {
+    private record SameThread(Queue<Runnable> actions) implements ArchiveThreads {
         @Override
         public void execute(Lane lane, Runnable task) {
             task.run();
@@ -128,6 +135,7 @@ final class ArchiveTaskFixture {
 
         @Override
         public <T> T await(CompletionStage<T> stage) {
+            Optional.ofNullable(actions.poll()).ifPresent(Runnable::run);
             return stage.toCompletableFuture().getNow(null);
         }
 

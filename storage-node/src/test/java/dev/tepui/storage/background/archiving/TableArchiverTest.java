@@ -2,12 +2,19 @@ package dev.tepui.storage.background.archiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.archive.file.ArchiveWriter;
 import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableArchive;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.TaskMonitor;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class TableArchiverTest {
@@ -33,5 +40,34 @@ class TableArchiverTest {
 
         ArchiveProgress second = archiving.advance(Position.endOf(world.groups.appliedIndex(0)), null);
         assertThat(second.firstMillis()).isPositive();
+    }
+
+    /** A reader takes the first file for the time before the capture, and would skip the changes that it spans. */
+    @Test
+    void shouldNotExtendTheFirstFileWhenTheBackupEndsDuringTheRound() {
+        String id = "1" + TableArchive.UNDO_SUFFIX;
+        Backup backup = world.beginBackup(world.declare("orders", false), id);
+        Table table = world.settle(world.catalogue().get("orders"));
+        ArchiveContext parts = world.parts();
+        Queue<Runnable> afterNextRead = new ArrayDeque<>();
+        TableArchiver archiving = new TableArchiver(
+                parts,
+                new GroupReader(parts.groups(), world.threadsThatRun(afterNextRead), 0),
+                new ArchivedTable(table, backup.archive().name()),
+                new TaskMonitor("archiving", 0, () -> 0));
+        world.calm.write(0, new Command.MarkTime(world.time.nowMillis()));
+        Position goal = Position.endOf(world.groups.appliedIndex(0));
+        world.calm.write(0, new Command.NoteArchived(List.of(archiving.advance(goal, null))));
+        afterNextRead.add(() -> {
+            world.apply(new Command.FinishBackup(id, world.time.nowMillis(), 0, 0, List.of()));
+            world.settle(world.catalogue().get("orders"));
+        });
+
+        archiving.advance(goal, null);
+
+        assertThat(new ArchiveWriter(world.store, backup.archive(), 0).files().changes())
+                .filteredOn(file -> file.after().equals(Position.START))
+                .singleElement()
+                .matches(file -> goal.isAfter(file.upTo()));
     }
 }
