@@ -24,11 +24,10 @@ final class FollowerReads {
     /** Further reads wait for the next query. With one, they would wait half a round trip on average. */
     static final int QUERIES_IN_FLIGHT_MAX = 2;
 
-    private static final byte[] NO_BYTES = {};
     private static final CompletionStage<ReadReply> NEEDS_THE_LEADER = CompletableFuture.completedFuture(null);
 
     /** What the leader has written after the index {@code since}. */
-    private record Confirmation(long since, WrittenKeys written, ForwardedTimes times) {}
+    private record Confirmation(long since, WrittenKeys written, Frame.Response response) {}
 
     private final Router router;
     private final Map<Integer, Queries> byGroup = new ConcurrentHashMap<>();
@@ -54,9 +53,7 @@ final class FollowerReads {
         return queriesOf(group, leader)
                 .join()
                 .thenCompose(confirmation -> {
-                    if (confirmation.times() != null) {
-                        confirmation.times().addTo(time, leader);
-                    }
+                    confirmation.response().addTimesTo(time, leader);
                     return readIfUnwritten(group, read, confirmation, time);
                 })
                 .exceptionally(failure -> {
@@ -134,7 +131,7 @@ final class FollowerReads {
                 inFlight++;
             }
             long since = router.local().appliedIndex(group);
-            byte[] request = Frame.request(MessageKind.WRITTEN_KEYS, group, Frame.indexed(since, NO_BYTES));
+            byte[] request = Frame.request(MessageKind.WRITTEN_KEYS, group, Frame.indexed(since));
             router.messenger()
                     .send(leader, request, FreshnessWait.LEADER_TIMEOUT)
                     .thenApply(response -> parse(since, response))
@@ -157,6 +154,6 @@ final class FollowerReads {
         if (response.status() != Frame.Status.OK) {
             throw response.failure();
         }
-        return new Confirmation(since, WrittenKeysCodec.decode(response.body()), response.times());
+        return new Confirmation(since, WrittenKeysCodec.decode(response.body()), response);
     }
 }

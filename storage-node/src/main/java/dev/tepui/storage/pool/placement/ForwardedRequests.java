@@ -92,7 +92,7 @@ public final class ForwardedRequests {
                             group,
                             time,
                             leader -> CompletableFuture.completedFuture(Frame.respond(
-                                    Status.OK, Frame.indexed(router.local().appliedIndex(group), new byte[0]))));
+                                    Status.OK, Frame.indexed(router.local().appliedIndex(group)))));
                 case WRITTEN_KEYS -> writtenSince(group, time, Frame.index(body));
                 default -> rejected("unknown kind of request");
             };

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.code.CodeTable;
 import dev.tepui.storage.pool.admission.Rejection;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.Timeline;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -55,6 +56,13 @@ final class Frame {
             return new Response(status, body, reported);
         }
 
+        /** Adds the times that the member has reported to the timeline of a request. */
+        void addTimesTo(Timeline ofSender, String member) {
+            if (times != null) {
+                times.addTo(ofSender, member);
+            }
+        }
+
         byte[] encode() {
             int code = STATUSES.code(status);
             ByteBuffer header = times == null
@@ -96,6 +104,11 @@ final class Frame {
 
     static byte[] body(byte[] request) {
         return Arrays.copyOfRange(request, REQUEST_HEADER_BYTES, request.length);
+    }
+
+    /** A body that is only an index. */
+    static byte[] indexed(long index) {
+        return indexed(index, new byte[0]);
     }
 
     /** A body that begins with an index. */

@@ -74,9 +74,7 @@ abstract class RoutedCall<T> {
     /** Parses a member's response, and records its times. Throws IllegalArgumentException. */
     final Frame.Response parse(String member, byte[] bytes) {
         Frame.Response response = Frame.parseResponse(bytes);
-        if (response.times() != null) {
-            response.times().addTo(time, member);
-        }
+        response.addTimesTo(time, member);
         return response;
     }
 

@@ -217,7 +217,7 @@ public final class Router implements Groups {
                 group,
                 new LeaderCall.LeaderQuery<>(
                         MessageKind.WRITTEN_KEYS,
-                        Frame.indexed(index, NO_BYTES),
+                        Frame.indexed(index),
                         leader -> leader.readBarrier()
                                 .thenApply(ignored -> parts.local().writtenSince(group, index)),
                         WrittenKeysCodec::decode),
