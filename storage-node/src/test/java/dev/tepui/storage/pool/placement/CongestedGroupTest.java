@@ -19,8 +19,6 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
@@ -60,19 +58,8 @@ class CongestedGroupTest {
         MemberList members = MemberList.parse("a/a0,b/b0,c/c0", 1);
         for (Member member : members.members()) {
             group.members().add(member.address());
-            follower = new Router(new Router.Parts(
-                    () -> Placement.initial(members, 1),
-                    member,
-                    new Local(delayed(group.at(member.address()))),
-                    network.at(member.address()),
-                    () -> PoolVersion.NEWEST,
-                    time,
-                    new Admission(time, 2),
-                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
-                    new RequestFactory(random, () -> 1),
-                    random,
-                    RetryLimits.standard()));
-            network.at(member.address()).handle(new ForwardedRequests(follower)::handle);
+            follower = new SimulatedRouters(time, random, network)
+                    .start(() -> Placement.initial(members, 1), member, new Local(delayed(group.at(member.address()))));
         }
         group.lead(LEADER);
     }

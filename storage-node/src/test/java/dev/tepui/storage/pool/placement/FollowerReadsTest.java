@@ -11,8 +11,6 @@ import dev.tepui.storage.model.command.WrittenKeys;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.message.MessageKind;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
@@ -54,18 +52,8 @@ class FollowerReadsTest {
         Member(int position) {
             MemberList.Member self = MEMBERS.members().get(position);
             address = self.address();
-            router = new Router(new Router.Parts(
-                    () -> new Placement(1, MEMBERS, 1, List.of(new Placement.Place(0, 0))),
-                    self,
-                    this,
-                    network.at(address),
-                    () -> PoolVersion.NEWEST,
-                    time,
-                    new Admission(time, 2),
-                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
-                    new RequestFactory(random, () -> 1),
-                    random,
-                    RetryLimits.standard()));
+            router = new SimulatedRouters(time, random, network)
+                    .start(() -> new Placement(1, MEMBERS, 1, List.of(new Placement.Place(0, 0))), self, this);
             ForwardedRequests forwarded = new ForwardedRequests(router);
             network.at(address).handle(message -> {
                 messages.add(MessageKind.of(message));

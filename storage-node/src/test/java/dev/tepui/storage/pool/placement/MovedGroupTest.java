@@ -11,8 +11,6 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
@@ -87,20 +85,7 @@ class MovedGroupTest {
                     .filter(member -> member.address().equals(address))
                     .findFirst()
                     .orElseThrow();
-            Router router = new Router(new Router.Parts(
-                    () -> placement,
-                    self,
-                    new Local(address),
-                    network.at(address),
-                    () -> PoolVersion.NEWEST,
-                    time,
-                    new Admission(time, 2),
-                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
-                    new RequestFactory(random, () -> 1),
-                    random,
-                    RetryLimits.standard()));
-            network.at(address).handle(new ForwardedRequests(router)::handle);
-            return router;
+            return new SimulatedRouters(time, random, network).start(() -> placement, self, new Local(address));
         });
     }
 

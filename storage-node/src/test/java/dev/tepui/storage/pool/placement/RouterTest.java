@@ -17,9 +17,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.IndexSchema;
-import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.pool.admission.Demand;
 import dev.tepui.storage.pool.admission.Gate;
 import dev.tepui.storage.pool.message.MessageKind;
@@ -82,19 +80,8 @@ class RouterTest {
         routers = new ArrayList<>();
         MemberList members = MemberList.parse("a/a0,b/b0,c/c0", 1);
         for (Member member : members.members()) {
-            Router router = new Router(new Router.Parts(
-                    () -> Placement.initial(members, 1),
-                    member,
-                    new Local(member.address()),
-                    network.at(member.address()),
-                    () -> PoolVersion.NEWEST,
-                    time,
-                    new Admission(time, 2),
-                    new ReadThreads(Runnable::run, Runnable::run, searchers),
-                    new RequestFactory(random, () -> 1),
-                    random,
-                    RetryLimits.standard()));
-            network.at(member.address()).handle(new ForwardedRequests(router)::handle);
+            Router router = new SimulatedRouters(time, random, network)
+                    .start(() -> Placement.initial(members, 1), member, new Local(member.address()), searchers);
             routers.add(router);
         }
     }

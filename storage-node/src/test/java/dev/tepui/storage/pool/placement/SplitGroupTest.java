@@ -17,8 +17,6 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.admission.Admission;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
@@ -79,19 +77,8 @@ class SplitGroupTest {
         seen.add(new HashSet<>());
         groups.get(0).lead(addresses.get(1));
         for (Member member : MEMBERS.members()) {
-            Router router = new Router(new Router.Parts(
-                    () -> placement,
-                    member,
-                    new Local(member.address()),
-                    network.at(member.address()),
-                    () -> PoolVersion.NEWEST,
-                    time,
-                    new Admission(time, 2),
-                    new ReadThreads(Runnable::run, Runnable::run, Runnable::run),
-                    new RequestFactory(random, () -> 1),
-                    random,
-                    RetryLimits.standard()));
-            network.at(member.address()).handle(new ForwardedRequests(router)::handle);
+            Router router = new SimulatedRouters(time, random, network)
+                    .start(() -> placement, member, new Local(member.address()));
             routers.add(router);
         }
     }
