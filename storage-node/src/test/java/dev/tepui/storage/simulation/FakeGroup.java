@@ -183,7 +183,7 @@ public final class FakeGroup {
         }
 
         @Override
-        public void campaign() {
+        public void campaign(Creation creation) {
             if (leader == null) {
                 leader = self;
             }

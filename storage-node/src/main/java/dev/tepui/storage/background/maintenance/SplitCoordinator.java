@@ -192,7 +192,7 @@ public final class SplitCoordinator implements Worker {
         if (replica.isEmpty() && !closed && tries < TRIES) {
             return parts.scheduler().after(PAUSE_MILLIS).thenCompose(over -> awaitNewGroup(child, tries + 1));
         }
-        replica.filter(own -> own.leader().isEmpty()).ifPresent(Replica::campaign);
+        replica.filter(own -> own.leader().isEmpty()).ifPresent(own -> own.campaign(Replica.Creation.SPLIT));
         return parts.groups().read(child, new Read.GetTime(1), true).thenAccept(response -> {});
     }
 

@@ -160,18 +160,19 @@ public interface Replica {
      */
     CompletionStage<List<String>> identities();
 
-    /**
-     * Starts an election as soon as a majority of the group's replicas is running, instead of waiting for a leader.
-     * Intended for a newly created group. Does nothing if there is a leader, or if no majority is running within
-     * seconds.
-     */
-    void campaign();
+    /** What has created a group. */
+    enum Creation {
+        /** Its first election needs a majority of the voters. */
+        SPLIT,
+        /** Its first election needs all voters, because a member that bootstraps later joins without replicas. */
+        NEW_POOL
+    }
 
     /**
-     * Like {@link #campaign}, but waits for all voters, because a member that bootstraps after the first election joins
-     * without replicas.
+     * Starts the first election of a new group as soon as enough of its replicas are running, instead of waiting for a
+     * leader. Does nothing if there is a leader, or if too few are running within seconds.
      */
-    default void campaignInNewPool() {}
+    void campaign(Creation creation);
 
     /**
      * Leader only: removes a voter. Completes when no configuration that contains it is in effect, as defined by

@@ -236,7 +236,7 @@ public final class Membership {
             parts.consensus().replicas().stream()
                     .filter(replica ->
                             PreferredLeaders.of(placement, replica.group()).equals(parts.self()))
-                    .forEach(Replica::campaignInNewPool);
+                    .forEach(replica -> replica.campaign(Replica.Creation.NEW_POOL));
         }
     }
 

@@ -341,8 +341,15 @@ final class SimulatedReplica implements Replica {
     }
 
     @Override
-    public void campaign() {
-        electionMillis = leader == null ? process.nowMillis() : electionMillis;
+    public void campaign(Creation creation) {
+        if (leader != null || isStopped) {
+            return;
+        }
+        if (creation == Creation.SPLIT || history.running.keySet().containsAll(status().peers())) {
+            electionMillis = process.nowMillis();
+        } else {
+            process.schedule(() -> campaign(creation), TICK_MILLIS);
+        }
     }
 
     @Override

@@ -71,7 +71,7 @@ class SplitGroupBootstrapTest {
         split();
         assertThat(found(candidate)).isTrue();
         startChild(candidate);
-        candidate.replica(CHILD).campaign();
+        candidate.replica(CHILD).campaign(Replica.Creation.SPLIT);
         for (Pool.Member other : pool.members) {
             if (other != candidate) {
                 assertThat(found(other)).isTrue();

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import dev.tepui.storage.group.consensus.Consensus.Bootstrap;
+import dev.tepui.storage.group.consensus.Replica.Creation;
 import dev.tepui.storage.group.consensus.raft.jraft.JRaftFields;
 import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
 import dev.tepui.storage.group.consensus.raft.jraft.RaftThreads;
@@ -41,14 +42,14 @@ final class FirstElection {
     private final int group;
     private final NodeImpl node;
     private final RaftMessenger messenger;
-    private final boolean isOfNewPool;
+    private final Creation creation;
     private final long begunNanos = System.nanoTime();
     private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     private final Set<PeerId> running = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean campaigned = new AtomicBoolean();
 
-    FirstElection(int group, NodeImpl node, RaftMessenger messenger, boolean isOfNewPool) {
-        this.isOfNewPool = isOfNewPool;
+    FirstElection(int group, NodeImpl node, RaftMessenger messenger, Creation creation) {
+        this.creation = creation;
         this.group = group;
         this.node = node;
         this.messenger = messenger;
@@ -85,7 +86,7 @@ final class FirstElection {
 
     private void onVoterRunning(PeerId voter, int voters) {
         running.add(voter);
-        int needed = isOfNewPool ? voters : voters / 2 + 1;
+        int needed = creation == Creation.NEW_POOL ? voters : voters / 2 + 1;
         if (running.size() >= needed && campaigned.compareAndSet(false, true)) {
             // JRaft's lock may be held for the duration of a disk write.
             RaftThreads.execute(this::campaign);
@@ -93,7 +94,7 @@ final class FirstElection {
     }
 
     private void campaign() {
-        long term = isOfNewPool ? 0 : Bootstrap.TERM;
+        long term = creation == Creation.NEW_POOL ? 0 : Bootstrap.TERM;
         while (term != NO_RETRY && node.getLeaderId() == null) {
             term = campaign(term);
         }

@@ -401,13 +401,8 @@ public final class RaftReplica implements Replica, JRaftStateMachine.Listener {
     }
 
     @Override
-    public void campaign() {
-        new FirstElection(group, node, messenger, false).begin();
-    }
-
-    @Override
-    public void campaignInNewPool() {
-        new FirstElection(group, node, messenger, true).begin();
+    public void campaign(Creation creation) {
+        new FirstElection(group, node, messenger, creation).begin();
     }
 
     @Override

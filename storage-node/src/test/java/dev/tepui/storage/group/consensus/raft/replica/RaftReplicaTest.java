@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.Pool;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class RaftReplicaTest {
                 replica.isLeaderWithAllVoters();
                 replica.learners();
                 replica.voters();
-                replica.campaign();
+                replica.campaign(Replica.Creation.SPLIT);
                 replica.transferLeadership(null);
                 return replica.status().peers();
             });
