@@ -144,7 +144,7 @@ final class MemberChangePlanner {
     private Optional<StatefulSet> outdatedSet() {
         return shape.zones().stream()
                 .flatMap(zone -> change.statefulSet(zone.name()).stream())
-                .filter(set -> !volumes.hasClass(set))
+                .filter(set -> !volumes.hasClass(set) || change.sets().requestsTooMuch(set))
                 .findFirst();
     }
 

@@ -102,6 +102,15 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
                 : recreate(set);
     }
 
+    /**
+     * Whether a StatefulSet still has the size of a withdrawn expansion. Its next PVC would expand all volumes, and
+     * could not bind a reattached one.
+     */
+    boolean requestsTooMuch(StatefulSet set) {
+        return set.getSpec().getVolumeClaimTemplates().stream()
+                .anyMatch(template -> VolumeSizePlan.isLess(volumeSize, VolumeSizePlan.requested(template)));
+    }
+
     /** The next step that gives a StatefulSet the present volume claim template. */
     Next recreate(StatefulSet set) {
         Stream<Instant> podsAdopted = PoolShape.of(observed.pool())
