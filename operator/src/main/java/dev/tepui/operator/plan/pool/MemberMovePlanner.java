@@ -75,7 +75,8 @@ final class MemberMovePlanner {
             return obstacles
                     .notStarted(arriving)
                     .or(() -> obstacles.unhealthy(needed(goal).filter(former::contains)))
-                    .or(() -> obstacles.restarting(goal.stream().filter(former::contains)))
+                    .or(() -> obstacles.restarting(
+                            goal.stream().filter(former::contains).filter(member -> !restartsAfter(member, arriving))))
                     .filter(obstacle -> placement.change() == null)
                     .map(obstacle -> change.await(goesOn ? Phase.Starting : Phase.Returning, obstacle))
                     .orElseGet(
@@ -91,6 +92,11 @@ final class MemberMovePlanner {
         return safety.areOnlyVoters(goal)
                 ? finish(goesOn, goal)
                 : change.await(moving, ChangeObstacles.AWAITING_LEADERS);
+    }
+
+    /** A StatefulSet restarts a pod only when those with higher ordinals are ready, and for that they need replicas. */
+    private static boolean restartsAfter(Member member, List<Member> arriving) {
+        return arriving.stream().anyMatch(other -> other.zone().equals(member.zone()) && other.cell() > member.cell());
     }
 
     /** The spec names a third list of zones. A move away from a lost zone must end before the next can start. */
