@@ -50,6 +50,14 @@ record VolumeGoal(ObservedPool observed) {
                         .isEmpty();
     }
 
+    /** An expansion waits for the record of its size, without which a revert would not count as an edit. */
+    boolean isIncreaseUnrecorded() {
+        return recorded()
+                .map(PoolMembership::size)
+                .filter(size -> VolumeSizePlan.isLess(size, spec().size()))
+                .isPresent();
+    }
+
     /** Why the volumes do not get the size in the spec. */
     Optional<String> obstacle() {
         return isSizeDecreased() && !fits() && holdsForAny(this::isLarger)

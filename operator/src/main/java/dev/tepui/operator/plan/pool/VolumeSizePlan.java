@@ -46,6 +46,7 @@ public record VolumeSizePlan(
         Quantity size = goal.shrinks() ? observed.pool().getSpec().getStorage().size() : size(observed, goal, claims);
         // Kubernetes lets a request decrease only while it stays above the capacity.
         List<PersistentVolumeClaim> patches = claims.stream()
+                .filter(claim -> !goal.isIncreaseUnrecorded())
                 .filter(claim ->
                         isLess(requested(claim), size) || isLess(size, requested(claim)) && isExpanding(claim, size))
                 .map(claim -> expanded(claim, size))
@@ -84,7 +85,7 @@ public record VolumeSizePlan(
         return grows ? next(largest, growth) : largest;
     }
 
-    private static boolean isBound(PersistentVolumeClaim claim) {
+    static boolean isBound(PersistentVolumeClaim claim) {
         return claim.getStatus() != null && BOUND.equals(claim.getStatus().getPhase());
     }
 
