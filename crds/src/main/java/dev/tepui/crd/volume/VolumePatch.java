@@ -11,10 +11,18 @@ import java.util.Objects;
  * A change of a PersistentVolume's retention. A null value removes its label or annotation.
  *
  * @param volume the version from which the change was derived
+ * @param releases whether it cancels a reservation, because Kubernetes reclaims only released volumes
  */
 public record VolumePatch(
-        PersistentVolume volume, Map<String, String> labels, Map<String, String> annotations, String reclaimPolicy) {
+        PersistentVolume volume,
+        Map<String, String> labels,
+        Map<String, String> annotations,
+        String reclaimPolicy,
+        boolean releases) {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Kubernetes releases a volume whose claim reference has a UID that no PVC has. */
+    private static final String NO_CLAIM = "00000000-0000-0000-0000-000000000000";
 
     public String name() {
         return volume.getMetadata().getName();
@@ -40,7 +48,10 @@ public record VolumePatch(
                 .put("resourceVersion", volume.getMetadata().getResourceVersion())
                 .putPOJO("labels", labels)
                 .putPOJO("annotations", annotations);
-        patch.putObject("spec").put("persistentVolumeReclaimPolicy", reclaimPolicy);
+        ObjectNode spec = patch.putObject("spec").put("persistentVolumeReclaimPolicy", reclaimPolicy);
+        if (releases) {
+            spec.putObject("claimRef").put("uid", NO_CLAIM);
+        }
         return patch.toString();
     }
 }

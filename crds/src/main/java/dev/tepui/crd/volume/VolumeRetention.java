@@ -2,6 +2,7 @@ package dev.tepui.crd.volume;
 
 import dev.tepui.crd.volume.VolumeLabels.Content;
 import dev.tepui.crd.volume.VolumeLabels.State;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeStatus;
 import java.time.Duration;
@@ -53,6 +54,12 @@ public record VolumeRetention(PersistentVolume volume) {
                 && "Released".equals(volume.getStatus().getPhase());
     }
 
+    /** Whether the volume is kept for a pool, and waits for the PVC to which it is being reattached. */
+    private boolean isReserved() {
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        return content().isPresent() && claim != null && claim.getUid() == null;
+    }
+
     /** The end of the undo period. Empty if it has not begun, if it never ends, or if an edit has made it invalid. */
     public Optional<Instant> deadline() {
         try {
@@ -86,11 +93,13 @@ public record VolumeRetention(PersistentVolume volume) {
         return patch(labels, keeps ? undoPeriod : null);
     }
 
-    /** The change that ends the retention of a released volume, if it is superseded or its period is over. */
+    /** The change that ends the retention of a volume without a PVC, if it is superseded or its period is over. */
     public Optional<VolumePatch> expire(Instant now) {
         boolean isDue = VolumeLabels.hasState(volume, State.Superseded)
                 || deadline().filter(end -> !end.isAfter(now)).isPresent();
-        return isReleased() && isDue ? Optional.of(end(Map.of())).filter(VolumePatch::hasEffect) : Optional.empty();
+        return (isReleased() || isReserved()) && isDue
+                ? Optional.of(end(Map.of())).filter(VolumePatch::hasEffect)
+                : Optional.empty();
     }
 
     /** The change that ends the retention on request. A volume that its class retains then holds back no new pool. */
@@ -110,7 +119,7 @@ public record VolumeRetention(PersistentVolume volume) {
         Map<String, String> annotations = new HashMap<>();
         annotations.put(VolumeLabels.UNDO_PERIOD, keeps ? undoPeriod.toString() : null);
         annotations.put(VolumeLabels.RECLAIM_POLICY, keeps ? originalPolicy() : null);
-        return new VolumePatch(volume, labels, annotations, keeps ? RETAIN : originalPolicy());
+        return new VolumePatch(volume, labels, annotations, keeps ? RETAIN : originalPolicy(), !keeps && isReserved());
     }
 
     private String policy() {

@@ -1,5 +1,6 @@
 package dev.tepui.operator.apply;
 
+import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.PersistentVolumes;
 import dev.tepui.operator.plan.pool.VolumeMark;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -35,7 +36,7 @@ record VolumeMarker(KubernetesClient client) {
     }
 
     private List<VolumeMark.Patch> markVolumes(VolumeMark mark) {
-        if (mark.claim().getSpec().getVolumeName() == null) {
+        if (mark.claim().getSpec().getVolumeName() == null && !DataVolume.isEmpty(mark.claim())) {
             // The local cluster binds PVCs without PersistentVolumes.
             return List.of();
         }

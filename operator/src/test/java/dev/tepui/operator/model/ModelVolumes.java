@@ -193,6 +193,10 @@ final class ModelVolumes {
         PersistentVolume volume = volumes.get(patch.name());
         label(volume, patch.labels(), patch.annotations());
         volume.getSpec().setPersistentVolumeReclaimPolicy(patch.reclaimPolicy());
+        if (patch.releases()) {
+            volume.getSpec().getClaimRef().setUid("none");
+            release(patch.name(), volume);
+        }
         if (new VolumeRetention(volume).isReleased() && !new VolumeRetention(volume).isRetained()) {
             volumes.remove(patch.name());
         }

@@ -62,6 +62,30 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldReattachVolumesAfterAWithdrawnExpansion() {
+        assertThatCode(new RandomUser(510_002_397).withFailingExpansions()::runWithAccidents)
+                .doesNotThrowAnyException();
+        assertThatCode(new RandomUser(510_006_813).withFailingExpansions()::runWithAccidents)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldReleaseAVolumeThatIsReservedForAFormerMember() {
+        assertThatCode(new RandomUser(510_003_398)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldNotWaitForARestartThatWaitsForTheArrivingMember() {
+        assertThatCode(new RandomUser(510_003_501).withFailingExpansions()::runWithAccidents)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldRevertAnExpansionThatBeganJustBeforeThePoolWasReplaced() {
+        assertThatCode(new RandomUser(510_004_882)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldKeepAStatefulSetThatHasAdoptedItsPodsLate() {
         assertThatCode(new RandomUser(92_000_315)::runWithAccidents).doesNotThrowAnyException();
     }

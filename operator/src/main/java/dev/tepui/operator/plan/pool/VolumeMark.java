@@ -52,6 +52,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 && Objects.equals(change.status().size(), wanted.membership().size());
         Stream<VolumeMark> running = shape.runningMembers().stream()
                 .flatMap(member -> Stream.ofNullable(observed.claims().get(member.claim()))
+                        .filter(VolumeSizePlan::isBound)
                         .filter(claim -> isRecorded || !new VolumeGoal(observed).isReturning(claim))
                         .map(claim -> {
                             // An empty member may be ready while the groups of its earlier volume have no quorum.
@@ -60,15 +61,12 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                                     && observed.hasAllLeaders();
                             return of(claim, state(claim, serves, change.step()), wanted, member.cell() == 0);
                         }));
+        // An unbound PVC counts too, because a reattached volume may be reserved for it.
         Stream<VolumeMark> former = observed.volumes().formerClaims().stream()
                 .filter(claim -> !placed.isEmpty() && !placed.contains(VolumeLabels.podOf(claim)))
                 .filter(claim -> isOf(pool, claim))
                 .map(claim -> of(claim, State.Superseded, wanted, false));
-        return Stream.concat(running, former)
-                .filter(mark -> mark.claim.getStatus() != null
-                        && "Bound".equals(mark.claim.getStatus().getPhase()))
-                .filter(VolumeMark::isMissing)
-                .toList();
+        return Stream.concat(running, former).filter(VolumeMark::isMissing).toList();
     }
 
     /** A PVC without an ID is the pool's own if it is younger, as after a user has scaled a StatefulSet up. */
@@ -129,8 +127,8 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
     }
 
     /**
-     * The patches of PersistentVolumes, starting with the PVC's own. The member's earlier volumes are superseded only
-     * when it serves from the new one, because until then they may have the last copy of its data.
+     * The patches of PersistentVolumes, starting with the PVC's own, if it has one. The member's earlier volumes are
+     * superseded only when it serves from the new one, because until then they may have the last copy of its data.
      *
      * @param ofMember the volumes that {@link #selector} selects
      */
@@ -147,7 +145,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 .filter(volume -> !VolumeLabels.hasState(volume, State.Superseded))
                 .map(volume -> new Patch(
                         volume.getMetadata().getName(), Map.of(VolumeLabels.STATE, State.Superseded.name()), Map.of()));
-        return Stream.concat(Stream.of(new Patch(own, all, annotations)), superseded)
+        return Stream.concat(Stream.ofNullable(own).map(name -> new Patch(name, all, annotations)), superseded)
                 .toList();
     }
 
@@ -155,7 +153,11 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
     public Patch ofClaim(List<Patch> ofVolumes) {
         return new Patch(
                 claim.getMetadata().getName(),
-                ofVolumes.isEmpty() ? labels : ofVolumes.getFirst().labels(),
+                ofVolumes.stream()
+                        .filter(patch -> patch.name().equals(claim.getSpec().getVolumeName()))
+                        .map(Patch::labels)
+                        .findFirst()
+                        .orElse(labels),
                 annotations);
     }
 }
