@@ -57,7 +57,10 @@ class TableArchiverTest {
                 new TaskMonitor("archiving", 0, () -> 0));
         world.calm.write(0, new Command.MarkTime(world.time.nowMillis()));
         Position goal = Position.endOf(world.groups.appliedIndex(0));
-        world.calm.write(0, new Command.NoteArchived(List.of(archiving.advance(goal, null))));
+        archiving.advance(goal, null);
+        ArchiveProgress copied =
+                new ArchiveProgress(table.number(), backup.archive().name(), goal, 0, 0, 0, 0);
+        world.calm.write(0, new Command.NoteArchived(List.of(copied)));
         afterNextRead.add(() -> {
             world.apply(new Command.FinishBackup(id, world.time.nowMillis(), 0, 0, List.of()));
             world.settle(world.catalogue().get("orders"));
