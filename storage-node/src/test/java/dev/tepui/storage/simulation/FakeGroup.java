@@ -184,7 +184,8 @@ public final class FakeGroup {
 
         @Override
         public void campaign(Creation creation) {
-            if (leader == null) {
+            // This fake does not know which members run, so its pool holds the first election of a new pool.
+            if (leader == null && creation == Creation.SPLIT) {
                 leader = self;
             }
         }
