@@ -81,11 +81,12 @@ final class OtherCopies implements AutoCloseable {
         messages.register(request -> checkOnce(new BinaryReader(request, 1).getInt()), MessageKind.REPLICA_CHECK);
     }
 
+    /** Fails instead of throwing when this member is stopping and its reader rejects the task. */
     private CompletionStage<byte[]> checkOnce(int checked) {
         return checks.compute(
                 checked,
                 (group, latest) -> latest == null || latest.isDone()
-                        ? CompletableFuture.supplyAsync(() -> check(group), reader)
+                        ? CompletableFuture.completedFuture(group).thenApplyAsync(this::check, reader)
                         : latest);
     }
 
