@@ -88,24 +88,47 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
 
     /** Sentences about the PVCs to delete or the manifests to apply, and about the members without a volume. */
     public String nextStep() {
-        List<PersistentVolumeClaim> empty = selection.selected().stream()
-                .filter(this::isDisplaced)
-                .flatMap(volume -> claimOf(volume).stream())
-                .toList();
-        if (!empty.isEmpty()) {
-            return "The members get them when you delete their new PVCs, from which they have never served:\n"
-                    + Shell.command(
-                            "  kubectl delete --namespace",
-                            empty.getFirst().getMetadata().getNamespace())
-                    + empty.stream()
-                            .map(claim ->
-                                    Shell.command("", "pvc/" + Names.of(claim), "pod/" + VolumeLabels.podOf(claim)))
-                            .collect(Collectors.joining());
+        List<PersistentVolume> displaced =
+                selection.selected().stream().filter(this::isDisplaced).toList();
+        if (!displaced.isEmpty()) {
+            return replacement(displaced);
         }
         return selection
                 .pool()
                 .map(this::nextStep)
                 .orElse("Apply the StoragePool with the earlier zones, and the Tables.");
+    }
+
+    private String replacement(List<PersistentVolume> displaced) {
+        List<PersistentVolumeClaim> empty =
+                displaced.stream().flatMap(volume -> claimOf(volume).stream()).toList();
+        String namespace = empty.getFirst().getMetadata().getNamespace();
+        String delete = Shell.command("  kubectl delete --namespace", namespace);
+        String deleteClaims = delete
+                + empty.stream()
+                        .map(claim -> Shell.command("", "pvc/" + Names.of(claim), "pod/" + VolumeLabels.podOf(claim)))
+                        .collect(Collectors.joining());
+        if (displaced.stream()
+                .noneMatch(volume ->
+                        VolumeSelection.isTooSmall(volume, claimOf(volume).orElseThrow()))) {
+            return "The members get them when you delete their new PVCs, from which they have never served:\n"
+                    + deleteClaims;
+        }
+        String annotate = Shell.command("  kubectl annotate --namespace", namespace, "storagepool/" + selection.name());
+        String[] statefulSets = empty.stream()
+                .map(VolumeLabels::podOf)
+                .map(pod -> "statefulset/" + pod.substring(0, pod.lastIndexOf('-')))
+                .distinct()
+                .toArray(String[]::new);
+        return String.join(
+                "\n",
+                "The StatefulSets create PVCs that are too large for them. Replace these PVCs, from which the members"
+                        + " have never served, while the StatefulSets are absent:",
+                annotate + " tepui.dev/paused=true --overwrite",
+                Shell.command(delete + " --cascade=orphan", statefulSets),
+                deleteClaims,
+                Shell.command("  kubectl tepui reattach --namespace", namespace, selection.name()),
+                annotate + " tepui.dev/paused-");
     }
 
     private String nextStep(PoolRecord pool) {

@@ -7,9 +7,11 @@ import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.volume.VolumeSelection;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReattachmentTest {
@@ -64,9 +66,7 @@ class ReattachmentTest {
 
     @Test
     void shouldDisplaceOnlyAClaimFromWhichTheMemberHasNeverServed() {
-        add("own", "a-0", "new", 1, "InUse");
-        volumes.getFirst().getMetadata().getLabels().put("tepui.dev/content", "Tables");
-        volumes.getFirst().getSpec().setPersistentVolumeReclaimPolicy("Retain");
+        addKept("10Gi");
         PersistentVolumeClaim other = claim("other");
         Reattachment reattachment = reattachment(null, List.of(other));
 
@@ -75,6 +75,27 @@ class ReattachmentTest {
 
         other.getMetadata().getLabels().put("tepui.dev/volume-state", "InUse");
         assertThatThrownBy(reattachment::detached).hasMessageContaining("another volume");
+    }
+
+    @Test
+    void shouldKeepTheStatefulSetFromCreatingAClaimThatTheVolumeCannotSatisfy() {
+        addKept("5Gi");
+
+        assertThat(reattachment(null, List.of(claim("other"))).nextStep()).endsWith("""
+                  kubectl annotate --namespace shop storagepool/db tepui.dev/paused=true --overwrite
+                  kubectl delete --namespace shop --cascade=orphan statefulset/db-a
+                  kubectl delete --namespace shop pvc/data-db-a-0 pod/db-a-0
+                  kubectl tepui reattach --namespace shop db
+                  kubectl annotate --namespace shop storagepool/db tepui.dev/paused-\
+                """);
+    }
+
+    private void addKept(String capacity) {
+        add("own", "a-0", "new", 1, "InUse");
+        PersistentVolume volume = volumes.getFirst();
+        volume.getMetadata().getLabels().put("tepui.dev/content", "Tables");
+        volume.getSpec().setPersistentVolumeReclaimPolicy("Retain");
+        volume.getSpec().setCapacity(Map.of("storage", new Quantity(capacity)));
     }
 
     private List<String> detached(String poolId) {
@@ -88,9 +109,10 @@ class ReattachmentTest {
     }
 
     private static PersistentVolumeClaim claim(String volume) {
-        return YAML.unmarshal(
-                "metadata: {name: data-db-a-0, namespace: shop}\nspec: {volumeName: " + volume + "}",
-                PersistentVolumeClaim.class);
+        return YAML.unmarshal("""
+                metadata: {name: data-db-a-0, namespace: shop}
+                spec: {volumeName: %s, resources: {requests: {storage: 10Gi}}}
+                """.formatted(volume), PersistentVolumeClaim.class);
     }
 
     private void add(String name, String member, String poolId, int generation, String state) {

@@ -114,6 +114,12 @@ public record VolumeSelection(
                 && (poolId == null || poolId.equals(VolumeLabels.get(volume, VolumeLabels.POOL_ID)));
     }
 
+    /** Whether a PVC asks for more than a volume has, as those of a StatefulSet do during an expansion. */
+    public static boolean isTooSmall(PersistentVolume volume, PersistentVolumeClaim claim) {
+        Quantity requested = claim.getSpec().getResources().getRequests().get("storage");
+        return capacity(volume).compareTo(requested) < 0;
+    }
+
     /** The name of the PVC that a volume was bound to. */
     public static String claimOf(PersistentVolume volume) {
         return volume.getSpec().getClaimRef().getName();

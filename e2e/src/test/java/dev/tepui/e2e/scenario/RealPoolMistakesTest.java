@@ -151,6 +151,30 @@ class RealPoolMistakesTest {
 
     @Slow
     @KubernetesTest
+    void shouldReattachVolumesThatAreSmallerThanTheClaimTemplate(RealCluster cluster, @TempDir Path scratch)
+            throws InterruptedException {
+        RealPool pool = RealPool.start(cluster, ZONES);
+        Ledger ledger = pool.writeDuring(pool::awaitSettled);
+        String volumes = pool.all("pvc", "spec.volumeName");
+        // Holds the state in which an expansion has changed the templates, but no volume yet.
+        pool.kubectl("annotate storagepool default tepui.dev/paused=true");
+        pool.kubectl("get statefulsets -o yaml | sed 's/storage: [0-9]*Gi/storage: 99Gi/'"
+                + " | kubectl replace --force --cascade=orphan -f -");
+
+        pool.kubectl("delete pvc --all --wait=false");
+        pool.kubectl("delete pods --all");
+        await().atMost(RealPool.PATIENCE)
+                .until(() -> pool.all("pvc", "spec.resources.requests.storage"), "99Gi 99Gi 99Gi"::equals);
+        String repair = "kubectl tepui reattach -n " + pool.namespace() + " 2>&1 | tail -5 | sh -e";
+
+        assertThat(pool.plugin(scratch).shell(repair).code()).isZero();
+        pool.awaitSettled();
+        assertThat(pool.all("pvc", "spec.volumeName")).isEqualTo(volumes);
+        pool.assertRecovered(ledger);
+    }
+
+    @Slow
+    @KubernetesTest
     void shouldReattachAStandInThatHasTheOnlyCopy(RealCluster cluster, @TempDir Path scratch)
             throws InterruptedException {
         String zones = "zones: [{name: a}], storage: {storageClassName: %s}";

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,13 +114,15 @@ enum Accident {
                 .forEach(name -> cluster.workloads.deletePod(name, ModelChecks.FAULT));
     }
 
-    /** Runs {@code kubectl tepui reattach} when the deleted PVCs are gone, and then the command that it prints. */
+    /** Runs {@code kubectl tepui reattach} when the deleted PVCs are gone, and then the commands that it prints. */
     private static void reattach(ModelCluster cluster) {
         ModelVolumes volumes = cluster.volumes;
         cluster.runUntil(
                 "the PVCs are deleted",
                 () -> volumes.claims.values().stream().noneMatch(PersistentVolumeClaim::isMarkedForDeletion));
         VolumeSelection selection = VolumeSelection.of(ModelCluster.NAMESPACE, "default", null, volumes.claimed());
+        boolean isTooSmall = false;
+        List<String> displaced = new ArrayList<>();
         for (PersistentVolume volume : selection.selected()) {
             PersistentVolumeClaim claim = volumes.claims.get(VolumeSelection.claimOf(volume));
             if (claim == null) {
@@ -127,9 +130,22 @@ enum Accident {
                 volumes.attach(selection.claimFor(volume, Map.of()));
             } else if (VolumeSelection.isDisplaced(volume, claim)) {
                 volumes.reserve(volume);
-                volumes.delete(claim.getMetadata().getName());
-                cluster.workloads.deletePod(VolumeLabels.podOf(claim), ModelChecks.FAULT);
+                isTooSmall |= VolumeSelection.isTooSmall(volume, claim);
+                displaced.add(VolumeLabels.podOf(claim));
             }
+        }
+        for (String pod : displaced) {
+            if (isTooSmall) {
+                cluster.workloads.deleteWithoutPods(pod.substring(0, pod.lastIndexOf('-')));
+            }
+            volumes.delete(VolumeLabels.claimOf(pod));
+            cluster.workloads.deletePod(pod, ModelChecks.FAULT);
+        }
+        if (isTooSmall) {
+            boolean wasRunning = cluster.operator.isRunning;
+            cluster.operator.isRunning = false;
+            reattach(cluster);
+            cluster.operator.isRunning = wasRunning;
         }
     }
 }

@@ -75,6 +75,12 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldReattachVolumesThatAreSmallerThanTheClaimTemplate() {
+        assertThatCode(new RandomUser(530_005_158).withFailingExpansions()::runWithAccidents)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldNotWaitForARestartThatWaitsForTheArrivingMember() {
         assertThatCode(new RandomUser(510_003_501).withFailingExpansions()::runWithAccidents)
                 .doesNotThrowAnyException();
