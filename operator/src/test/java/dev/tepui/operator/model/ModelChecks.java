@@ -74,6 +74,14 @@ final class ModelChecks {
         return cluster.now().isBefore(lastFault.plus(REACTION));
     }
 
+    /** The operator marks a volume as superseded before it deletes the PVC, and no longer keeps it from then on. */
+    void beforeDiscarding(PersistentVolumeClaim claim) {
+        if (cluster.annotation(Annotations.CONFIRM_COPIES) != null
+                && cluster.members.holdsReplica(claim.getSpec().getVolumeName())) {
+            confirmed.add(claim.getSpec().getVolumeName());
+        }
+    }
+
     void beforeDeletion(PersistentVolumeClaim claim) {
         String pod = VolumeLabels.podOf(claim);
         String volume = claim.getSpec().getVolumeName();

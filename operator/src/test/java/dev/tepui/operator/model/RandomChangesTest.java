@@ -81,6 +81,11 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldPlaceNoGroupOnANewCellBeforeItsVolumesAreProtected() {
+        assertThatCode(new RandomUser(540_001_465)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldNotWaitForARestartThatWaitsForTheArrivingMember() {
         assertThatCode(new RandomUser(510_003_501).withFailingExpansions()::runWithAccidents)
                 .doesNotThrowAnyException();

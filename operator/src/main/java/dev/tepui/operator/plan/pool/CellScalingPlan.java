@@ -11,10 +11,7 @@ import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
-import dev.tepui.operator.observe.DataVolume;
-import dev.tepui.operator.observe.MemberPod;
 import dev.tepui.operator.observe.ObservedPool;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -138,22 +135,19 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
         return known ? Optional.empty() : Optional.of(goal);
     }
 
-    /** A member of a cell that has just been removed still responds, but may be about to lose its volume. */
+    /**
+     * A member of a cell that has just been removed still responds, but may be about to lose its volume. A new one may
+     * respond before the operator has seen its PVC, and so before its volume is protected.
+     */
     private static boolean staysUp(Member member, ObservedPool observed) {
         StatefulSet set =
                 observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
-        MemberPod pod = observed.pods().get(member.pod());
-        PersistentVolumeClaim claim = observed.claims().get(member.claim());
         Long seen =
                 set == null || set.getStatus() == null ? null : set.getStatus().getObservedGeneration();
-        return observed.respondingHosts().contains(member.host())
+        return new ChangeSafety(observed).hasStarted(member)
                 && (set == null || set.getSpec().getReplicas() > member.cell())
                 && (seen == null || seen >= set.getMetadata().getGeneration())
-                && (pod == null || !pod.leaves())
-                && (claim == null
-                        || !DataVolume.isEmpty(claim)
-                                && !claim.isMarkedForDeletion()
-                                && !VolumeLabels.hasState(claim, State.Superseded));
+                && !VolumeLabels.hasState(observed.claims().get(member.claim()), State.Superseded);
     }
 
     private static PoolMembers members(StoragePool pool, int cells, int used) {
