@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
@@ -94,13 +95,23 @@ final class MigrationRun implements AutoCloseable {
         }
     }
 
+    /** The count of repairs proves nothing here, because it omits those that a change of the leader interrupted. */
     void awaitRepair() {
         if (hasGap()) {
+            JsonNode first = verification;
             verification = pools.awaitStatus(
                             table,
-                            "the repair of the gap",
-                            now -> now.at("/lastVerification/repaired").asLong() > 0)
+                            "the verification after the gap",
+                            now -> now.has("lastVerification")
+                                    && !now.get("lastVerification").equals(first))
                     .get("lastVerification");
+            try (DynamoDbClient target = pools.connectToTarget()) {
+                assertThat(MigrationPools.items(target, table))
+                        .as("%s: the items whose changes were lost", table)
+                        .containsAll(IntStream.range(FIRST_LOST_ITEM, FIRST_LOST_ITEM + LOST_ITEMS)
+                                .mapToObj(number -> SourceWorkload.item(number, 0))
+                                .toList());
+            }
         }
         workload.stopExpiringItems();
     }
