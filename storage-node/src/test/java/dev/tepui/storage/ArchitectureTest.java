@@ -11,18 +11,24 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.tepui.storage.model.identity.Principal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.Timer;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,28 +41,43 @@ class ArchitectureTest {
     private static final String BASE = "dev.tepui.storage";
 
     /** Deterministic packages: the same input gives the same output on every replica and in every replay. */
-    private static final String[] PURE = {BASE + ".model..", BASE + ".api.partiql..", BASE + ".group.statemachine.."};
+    private static final String[] PURE = {
+        BASE + ".model..", BASE + ".feature.partiql.compiler..", BASE + ".group.statemachine.."
+    };
 
-    /** The other layers that each layer may depend on. */
-    private static final Map<String, Set<String>> LAYERS = Map.of(
-            "model",
-            Set.of(),
-            "task",
-            Set.of(),
-            "wire",
-            Set.of("model"),
-            "group",
-            Set.of("model", "task"),
-            "pool",
-            Set.of("model", "task", "wire", "group"),
-            "archive",
-            Set.of("model", "task", "wire", "group"),
-            "background",
-            Set.of("model", "task", "wire", "group", "pool", "archive"),
-            "api",
-            Set.of("model", "task", "wire", "group", "pool", "archive"),
-            "node",
-            Set.of("model", "task", "wire", "group", "pool", "archive", "background", "api"));
+    private static final String[] CORE = {
+        "model", "task", "wire", "group", "pool", "objectstore", "mounted", "background", "api", "metrics", "admin"
+    };
+
+    /** The other layers that each layer may depend on. Only {@code node} may depend on the features. */
+    private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
+            layer("model"),
+            layer("task"),
+            layer("wire", "model"),
+            layer("group", "model", "task"),
+            layer("pool", "model", "task", "wire", "group"),
+            layer("objectstore", "model", "task", "wire", "group"),
+            layer("mounted", "model", "task", "wire", "group"),
+            layer("background", "model", "task", "wire", "group", "pool", "objectstore"),
+            layer("api", "model", "task", "wire", "group", "pool"),
+            layer("metrics", "model", "task", "wire", "group", "pool", "mounted", "background", "api"),
+            layer("admin", "model", "task", "wire", "group", "pool", "mounted", "background", "api", "metrics"),
+            layer("feature", CORE),
+            layer("node", Stream.concat(Stream.of(CORE), Stream.of("feature")).toArray(String[]::new)));
+
+    /** The features that each feature imports. */
+    private static final Map<String, Set<String>> FEATURES = Map.ofEntries(
+            layer("backup"),
+            layer("dax"),
+            // An export reads the archive.
+            layer("importexport", "backup"),
+            // A migration can start from an export's files.
+            layer("migration", "importexport"),
+            layer("partiql"),
+            layer("region"),
+            layer("scaling"),
+            layer("sink"),
+            layer("stream"));
 
     private static final Set<String> WALL_CLOCK = Set.of(
             "java.lang.System.currentTimeMillis()", "java.time.Instant.now()", BASE + ".task.Machine.epochMillis()");
@@ -77,19 +98,19 @@ class ArchitectureTest {
     private static final String[] ADAPTERS = Stream.of(
                     "group.consensus.raft..",
                     "group.store.rocksdb",
-                    "archive.objectstore.*",
+                    "objectstore.*",
                     "api.connection",
                     "api.http",
-                    "api.dax",
-                    "background.migration.source.*",
-                    "background.sink.kafka",
+                    "feature.dax.server",
+                    "feature.migration.source.*",
+                    "feature.sink.kafka",
                     "node.standalone",
                     "node.training")
             .map(name -> BASE + "." + name)
             .toArray(String[]::new);
 
     private static final String ADAPTER_CLASSES = "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient"
-            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient|TransferMonitor";
+            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient|TransferMonitor|ForwardedRequests";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =
@@ -110,6 +131,30 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(others));
+    }
+
+    private static Map.Entry<String, Set<String>> layer(String name, String... dependencies) {
+        return Map.entry(name, Set.of(dependencies));
+    }
+
+    @Test
+    void shouldImportOtherFeaturesOnlyAsListed() {
+        Map<String, Set<String>> imports = new TreeMap<>();
+        for (JavaClass source : CLASSES) {
+            featureOf(source).ifPresent(feature -> {
+                Set<String> others = imports.computeIfAbsent(feature, _ -> new TreeSet<>());
+                source.getDirectDependenciesFromSelf().stream()
+                        .flatMap(dependency -> featureOf(dependency.getTargetClass()).stream())
+                        .filter(other -> !other.equals(feature))
+                        .forEach(others::add);
+            });
+        }
+        assertThat(imports).isEqualTo(FEATURES);
+    }
+
+    private static Optional<String> featureOf(JavaClass type) {
+        Matcher name = Pattern.compile(BASE + "\\.feature\\.(\\w+)").matcher(type.getPackageName());
+        return name.lookingAt() ? Optional.of(name.group(1)) : Optional.empty();
     }
 
     private static Set<String> layers() {
@@ -144,12 +189,12 @@ class ArchitectureTest {
                 .resideInAPackage(BASE + ".group.consensus.raft.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".node", BASE + ".archive.objectstore.*")
+                .resideOutsideOfPackages(BASE + ".node", BASE + ".objectstore.*")
                 .and()
                 .doNotHaveSimpleName("SourceCredentials")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(BASE + ".archive.objectstore.*"));
+                .resideInAPackage(BASE + ".objectstore.*"));
     }
 
     @Test
@@ -179,8 +224,8 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        BASE + ".archive.objectstore.s3",
-                        BASE + ".background.migration.source.sdk",
+                        BASE + ".objectstore.s3",
+                        BASE + ".feature.migration.source.sdk",
                         BASE + ".node.keys",
                         BASE + ".node.training")
                 .and()
@@ -190,13 +235,13 @@ class ArchitectureTest {
                 .resideInAPackage("software.amazon.awssdk.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(BASE + ".archive.objectstore.azure")
+                .resideOutsideOfPackage(BASE + ".objectstore.azure")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.azure.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(BASE + ".archive.objectstore.gcs")
+                .resideOutsideOfPackage(BASE + ".objectstore.gcs")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.google.api..", "com.google.auth.."));
@@ -214,10 +259,10 @@ class ArchitectureTest {
                 .resideInAPackage("com.nimbusds.."));
         check(noClasses()
                 .that()
-                .resideOutsideOfPackage(BASE + ".api.partiql..")
+                .resideOutsideOfPackage(BASE + ".feature.partiql.compiler..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("org.antlr..", BASE + ".api.partiql.grammar.."));
+                .resideInAnyPackage("org.antlr..", BASE + ".feature.partiql.compiler.grammar.."));
     }
 
     /** A member without a collector must not load the SDK. */
@@ -302,16 +347,18 @@ class ArchitectureTest {
                 .that(resideInAnyPackage(
                         BASE + ".api",
                         BASE + ".api.stream",
+                        BASE + ".feature.stream",
                         BASE + ".background",
-                        BASE + ".background.archiving",
+                        BASE + ".feature.backup.archiving",
                         BASE + ".background.job",
                         BASE + ".background.maintenance",
-                        BASE + ".background.sink",
-                        BASE + ".pool.catalogue",
-                        BASE + ".pool.placement",
-                        BASE + ".pool.transaction",
+                        BASE + ".feature.sink.consumer",
+                        BASE + ".feature.scaling",
+                        BASE + ".pool.control.catalogue",
+                        BASE + ".pool.request.placement",
+                        BASE + ".pool.request.transaction",
                         BASE + ".group.store..",
-                        BASE + ".archive.objectstore.directory"))
+                        BASE + ".objectstore.directory"))
                 .should()
                 .accessTargetWhere(describe(
                         "reads the wall clock",
@@ -346,8 +393,9 @@ class ArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         BASE + ".api.operation..",
+                        BASE + ".feature.partiql..",
                         BASE + ".group.consensus",
-                        BASE + ".pool.placement..",
+                        BASE + ".pool.request.placement..",
                         BASE + ".group.store..",
                         BASE + ".group.statemachine..",
                         BASE + ".model.command..")
@@ -371,7 +419,7 @@ class ArchitectureTest {
     void shouldRunRepeatedWorkAsPeriodicTasks() {
         check(noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".group.consensus.raft..", BASE + ".archive.objectstore.s3")
+                .resideOutsideOfPackages(BASE + ".group.consensus.raft..", BASE + ".objectstore.s3")
                 .and()
                 // Azure's library needs an executor of this type.
                 .doNotHaveSimpleName("AzureAccount")

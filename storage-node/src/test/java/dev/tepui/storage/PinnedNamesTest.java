@@ -2,10 +2,10 @@ package dev.tepui.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Permission;
-import dev.tepui.storage.pool.membership.NodeRecord;
+import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.pool.member.membership.NodeRecord;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

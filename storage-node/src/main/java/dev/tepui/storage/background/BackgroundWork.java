@@ -1,28 +1,19 @@
 package dev.tepui.storage.background;
 
-import dev.tepui.storage.archive.file.ScratchSpace;
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.VerifiedRpo;
-import dev.tepui.storage.background.archiving.ArchiveContext;
-import dev.tepui.storage.background.archiving.ArchiveMaintenance;
-import dev.tepui.storage.background.archiving.ArchiveObserver;
-import dev.tepui.storage.background.archiving.ArchiveWork;
-import dev.tepui.storage.background.archiving.PooledArchiveThreads;
-import dev.tepui.storage.background.archiving.ShutdownArchiver;
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.background.deletion.KeptExpiry;
 import dev.tepui.storage.background.deletion.KeptTableEvictor;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
+import dev.tepui.storage.background.delivery.CountingPropagationStep;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.background.delivery.IndexConsumer;
 import dev.tepui.storage.background.delivery.RaftLeadership;
-import dev.tepui.storage.background.importexport.ImportExportContext;
+import dev.tepui.storage.background.delivery.SinkObserver;
 import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.job.CrashGuard;
 import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.job.JobWork;
-import dev.tepui.storage.background.job.RestoreJob;
 import dev.tepui.storage.background.maintenance.ChangeLogTrimmer;
 import dev.tepui.storage.background.maintenance.CompactionPacer;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
@@ -35,117 +26,76 @@ import dev.tepui.storage.background.maintenance.RecoveryRepair;
 import dev.tepui.storage.background.maintenance.SpaceReclamation;
 import dev.tepui.storage.background.maintenance.SplitCoordinator;
 import dev.tepui.storage.background.maintenance.SplitPolicy;
-import dev.tepui.storage.background.maintenance.TableAutoscaler;
 import dev.tepui.storage.background.maintenance.TimeMarker;
 import dev.tepui.storage.background.maintenance.TransactionRecovery;
 import dev.tepui.storage.background.maintenance.VectorLoader;
-import dev.tepui.storage.background.migration.MigrationWork;
-import dev.tepui.storage.background.migration.source.SourceSettings;
-import dev.tepui.storage.background.migration.source.SourceTable;
-import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
-import dev.tepui.storage.background.sink.CountingPropagationStep;
-import dev.tepui.storage.background.sink.SinkConsumers;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
-import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.catalogue.DeletedTableStep;
-import dev.tepui.storage.pool.catalogue.FinalBackupStep;
-import dev.tepui.storage.pool.catalogue.GenerationSealStep;
-import dev.tepui.storage.pool.catalogue.IndexCompletionStep;
-import dev.tepui.storage.pool.catalogue.ReplacedTableReleaseStep;
-import dev.tepui.storage.pool.catalogue.RestoreSwitchStep;
-import dev.tepui.storage.pool.catalogue.ScalableTargets;
-import dev.tepui.storage.pool.catalogue.StreamExpiryStep;
-import dev.tepui.storage.pool.catalogue.TableDrainStep;
-import dev.tepui.storage.pool.catalogue.TableRemovalStep;
-import dev.tepui.storage.pool.catalogue.TableReopenStep;
-import dev.tepui.storage.pool.catalogue.TableStep;
-import dev.tepui.storage.pool.catalogue.TableStepRunner;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.catalogue.TimeToLivePropagationStep;
-import dev.tepui.storage.pool.catalogue.VersionCleanupStep;
-import dev.tepui.storage.pool.migration.MigrationStep;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.control.catalogue.DeletedTableStep;
+import dev.tepui.storage.pool.control.catalogue.FinalBackupStep;
+import dev.tepui.storage.pool.control.catalogue.GenerationSealStep;
+import dev.tepui.storage.pool.control.catalogue.IndexCompletionStep;
+import dev.tepui.storage.pool.control.catalogue.ReplacedTableReleaseStep;
+import dev.tepui.storage.pool.control.catalogue.RestoreSwitchStep;
+import dev.tepui.storage.pool.control.catalogue.TableDrainStep;
+import dev.tepui.storage.pool.control.catalogue.TableRemovalStep;
+import dev.tepui.storage.pool.control.catalogue.TableReopenStep;
+import dev.tepui.storage.pool.control.catalogue.TableStep;
+import dev.tepui.storage.pool.control.catalogue.TableStepRunner;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.TimeToLivePropagationStep;
+import dev.tepui.storage.pool.control.catalogue.VersionCleanupStep;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Creates, starts and stops all background tasks of a node. Most of them act only for the groups that the node leads.
+ * Creates, starts and stops the background tasks of a node. Most of them act only for the groups that the node leads.
+ * Features add theirs before {@link #start}.
  */
 public final class BackgroundWork implements AutoCloseable {
     private static final long TRIMMING_MAX_MILLIS = 60_000;
     private static final int DELIVERY_THREADS = 2;
+    private static final int RELEASING_STEPS = 2;
 
-    /** By default, the archive backlog may use a tenth of the data volume. */
-    private static final int BACKLOG_SHARE = 10;
-
-    /**
-     * The dependencies of the background tasks.
-     *
-     * @param sinks the consumers that send table changes to sinks
-     * @param observer is notified of deliveries
-     * @param expired is notified of the number of expired items deleted from a table
-     * @param objectStores the object stores for backups
-     * @param scratch temporary space for sorting data read from them
-     * @param attempts records the parts of jobs that this process runs
-     * @param storage this node's local store
-     * @param archived is notified of archiving events
-     * @param exchange the dependencies of imports and exports
-     * @param regions the connection to other regions
-     */
-    public record Parts(
-            PoolMember pool,
-            BackgroundRunner runner,
-            SinkConsumers sinks,
-            DeliveryObserver observer,
-            ObjIntConsumer<String> expired,
-            ObjectStores objectStores,
-            ScratchSpace.Factory scratch,
-            AttemptJournal attempts,
-            Storage storage,
-            ArchiveObserver archived,
-            ImportExportContext exchange,
-            RegionWork.Dependencies regions) {}
-
-    /** A store and the control of its compactions. */
-    public record Storage(Store store, Compactions compactions, SyncDelays syncs) {}
+    /** A store, the control of its compactions, and whether the pool has an object store. */
+    public record Storage(Store store, Compactions compactions, SyncDelays syncs, boolean hasObjectStore) {}
 
     /**
      * The configured limits.
      *
      * @param streamRetentionMillis the retention period of stream records
      * @param collectionMaxBytes the maximum size of an item collection
-     * @param archiveMillis the interval at which changes are copied to the object store
-     * @param archiveBacklogBytes the maximum size of unarchived changes; 0 for a tenth of the data volume
      * @param verificationMillis the time within which the replicas of every group are compared
      */
-    public record Limits(
-            long streamRetentionMillis,
-            long collectionMaxBytes,
-            long archiveMillis,
-            long archiveBacklogBytes,
-            AllowedSources migrationSources,
-            long verificationMillis) {}
+    public record Limits(long streamRetentionMillis, long collectionMaxBytes, long verificationMillis) {}
+
+    /** Work that a stopping member announces at once, and finishes after its clients have left. */
+    private record FinalWork(Runnable announce, Supplier<CompletionStage<?>> finish) {}
 
     private final List<Worker> workers = new ArrayList<>();
-    private final RegionWork regions;
-    private final MigrationWork migrations;
+    private final List<Runnable> startActions = new ArrayList<>();
+    private final List<FinalWork> finalWork = new ArrayList<>();
+    private final List<Function<Table, List<ChangeConsumer>>> consumers = new ArrayList<>();
+    private final Map<Class<? extends Job.Work>, JobWork> jobs = new HashMap<>();
+    private final List<TableStep> tableSteps = new ArrayList<>();
+    private final Executor deliveryThreads;
     private final DeliveryScheduler deliveries;
     private final ExpirySweeper expirySweeping;
     private final TransactionRecovery transactionRecovery;
@@ -154,27 +104,39 @@ public final class BackgroundWork implements AutoCloseable {
     private final ReplicaComparisons comparisons;
     private final CrashGuard crashGuard;
     private final KeptTableEvictor evictor;
-    private final ArchiveWork archiveWork;
-    private final ShutdownArchiver finalArchiving;
     private final BackgroundRunner runner;
 
-    /** Creates the workers; {@link #start} starts them. */
-    public BackgroundWork(Parts parts, Limits limits, Function<SourceSettings, SourceTable> migrationSources) {
-        PoolMember pool = parts.pool();
-        long streamRetentionMillis = limits.streamRetentionMillis();
+    /**
+     * Creates the workers of the core; {@link #start} starts them.
+     *
+     * @param attempts records the parts of jobs that this process runs
+     * @param observer is notified of deliveries
+     * @param expired is notified of the number of expired items deleted from a table
+     */
+    public <O extends DeliveryObserver & SinkObserver> BackgroundWork(
+            PoolMember pool,
+            BackgroundRunner runner,
+            Storage storage,
+            Limits limits,
+            AttemptJournal attempts,
+            O observer,
+            ObjIntConsumer<String> expired) {
+        this.runner = runner;
         Groups groups = pool.groups();
         Tables tables = pool.tables();
-        runner = parts.runner();
-        Executor executor = runner.lane("delivery", DELIVERY_THREADS);
-        add(tableWork(parts, streamRetentionMillis));
-        add(trimming(pool, runner, streamRetentionMillis));
-        regions = add(new RegionWork(pool, runner, executor, parts.regions()));
-        migrations = add(new MigrationWork(pool, runner, migrationParts(parts, migrationSources, limits)));
+        deliveryThreads = runner.lane("delivery", DELIVERY_THREADS);
+        addTableSteps(pool, observer, storage.hasObjectStore());
+        add(trimming(pool, runner, limits.streamRetentionMillis()));
+        addConsumers(table -> table.status() == Table.Status.DELETING
+                ? List.of()
+                : IndexConsumer.of(groups, observer, table, pool.hotKeys().counters()));
         deliveries = add(new DeliveryScheduler(
-                new DeliveryScheduler.Parts(groups, runner, executor, parts.observer()),
+                new DeliveryScheduler.Parts(groups, runner, deliveryThreads, observer),
                 new DeliveryScheduler.Scope(
                         tables::current,
-                        table -> consumers(parts, table),
+                        table -> consumers.stream()
+                                .flatMap(kind -> kind.apply(table).stream())
+                                .toList(),
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
@@ -211,74 +173,38 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus().messenger(),
                 runner)));
         expirySweeping = add(new ExpirySweeper(new ExpirySweeper.Parts(
-                groups,
-                tables::current,
-                pool::leads,
-                pool.clock(),
-                runner,
-                limits.collectionMaxBytes(),
-                parts.expired())));
-        add(tableScaling(pool, runner));
+                groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired)));
         add(new VectorLoader(pool.vectors(), runner));
-        evictor = add(new KeptTableEvictor(pool, parts.storage().store(), runner));
-        addSpaceReclamation(pool, parts.storage());
-        JobScheduler.Parts jobParts = jobParts(parts);
-        crashGuard = new CrashGuard(jobParts, parts.attempts());
-        add(new JobScheduler(jobParts, works(parts, limits, crashGuard)));
-        archiveWork = add(archiveWork(parts, limits));
-        finalArchiving = archiveWork.finalArchiving(peers(pool));
-    }
-
-    private void addSpaceReclamation(PoolMember pool, Storage storage) {
+        evictor = add(new KeptTableEvictor(pool, storage.store(), runner));
         add(new KeptExpiry(pool, runner));
         add(new SpaceReclamation(storage.store(), pool.resourcePressure()::disk, runner));
         add(new CompactionPacer(storage.compactions(), storage.syncs(), pool.resourcePressure()::disk, runner));
-    }
-
-    private <W extends Worker> W add(W worker) {
-        workers.add(worker);
-        return worker;
-    }
-
-    private static TableStepRunner tableWork(Parts parts, long streamRetentionMillis) {
-        PoolMember pool = parts.pool();
-        TableStepRunner steps = new TableStepRunner(
-                tableSteps(parts, streamRetentionMillis),
-                pool.tables()::current,
-                () -> pool.leadsWithTime(Replica.CATALOGUE),
-                parts.runner());
-        pool.locals().onCatalogueChanges(steps::wake);
-        return steps;
+        JobScheduler.Parts jobParts = jobParts(pool, runner);
+        crashGuard = new CrashGuard(jobParts, attempts);
+        add(new JobScheduler(jobParts, jobs));
     }
 
     /** A table takes one step at a time, and earlier steps have priority. */
-    private static List<TableStep> tableSteps(Parts parts, long streamRetentionMillis) {
-        PoolMember pool = parts.pool();
+    private void addTableSteps(PoolMember pool, SinkObserver sinks, boolean hasObjectStore) {
         Groups groups = pool.groups();
         Supplier<Catalogue> catalogue = pool.tables()::current;
         FinalBackupStep finalBackups = new FinalBackupStep(groups, pool::poolId, pool.clock());
-        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock(), parts.runner());
-        boolean hasObjectStore = parts.objectStores().ofPool() != null;
-        return List.of(
+        GenerationSealStep sealing = new GenerationSealStep(groups, pool.clock(), runner);
+        tableSteps.addAll(List.of(
                 sealing,
                 new TableReopenStep(groups),
-                new CountingPropagationStep(groups, parts.sinks().observer(), pool.clock(), parts.runner()),
+                new CountingPropagationStep(groups, sinks, pool.clock(), runner),
                 new TableRemovalStep(groups, catalogue, finalBackups),
                 new TableDrainStep(catalogue, sealing),
                 new RestoreSwitchStep(groups, catalogue, sealing),
                 new IndexCompletionStep(groups),
                 new TimeToLivePropagationStep(groups),
                 new VersionCleanupStep(groups),
-                new MigrationStep(groups),
-                new StreamExpiryStep(groups, pool.clock(), streamRetentionMillis),
                 new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
-                new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore));
-    }
-
-    private static MigrationWork.Parts migrationParts(
-            Parts parts, Function<SourceSettings, SourceTable> sources, Limits limits) {
-        return new MigrationWork.Parts(
-                sources, parts.objectStores(), parts.exchange().model(), limits.migrationSources());
+                new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore)));
+        TableStepRunner steps =
+                add(new TableStepRunner(tableSteps, catalogue, () -> pool.leadsWithTime(Replica.CATALOGUE), runner));
+        pool.locals().onCatalogueChanges(steps::wake);
     }
 
     private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
@@ -288,106 +214,75 @@ public final class BackgroundWork implements AutoCloseable {
                         pool.clock(), retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }
 
-    private static JobScheduler.Parts jobParts(Parts parts) {
-        PoolMember pool = parts.pool();
+    private static JobScheduler.Parts jobParts(PoolMember pool, BackgroundRunner runner) {
         return new JobScheduler.Parts(
                 pool.groups(),
                 pool.tables()::current,
                 pool::leadsWithTime,
                 pool.clock(),
-                parts.runner(),
+                runner,
                 () -> SplitPolicy.forCells(pool.placements().get(), pool.loads().loads())
                         .isPresent());
     }
 
-    private static TableAutoscaler tableScaling(PoolMember pool, BackgroundRunner runner) {
-        return new TableAutoscaler(new TableAutoscaler.Parts(
-                pool.tables(),
-                new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion),
-                pool.consumption(),
-                () -> pool.leadsWithTime(Replica.CATALOGUE),
-                pool.clock(),
-                runner.machine()::uuid,
-                runner));
+    /** Adds a worker, and returns it. */
+    public <W extends Worker> W add(W worker) {
+        workers.add(worker);
+        return worker;
     }
 
-    private static ArchiveWork archiveWork(Parts parts, Limits limits) {
-        PoolMember pool = parts.pool();
-        return new ArchiveWork(
-                new ArchiveContext(
-                        pool.router(),
-                        new ArchiveContext.CatalogueAccess(pool.tables()::current, pool.tables()::latest, pool.clock()),
-                        pool::leads,
-                        parts.runner(),
-                        new PooledArchiveThreads(parts.runner()),
-                        new ArchiveContext.Location(parts.objectStores().ofPool(), pool.membership()::poolId),
-                        parts.archived(),
-                        new ArchiveContext.Pace(limits.archiveMillis())),
-                new ArchiveMaintenance.Disk(
-                        parts.storage().store(),
-                        parts.scratch(),
-                        () -> limits.archiveBacklogBytes() > 0
-                                ? limits.archiveBacklogBytes()
-                                : pool.resourcePressure().disk().totalBytes() / BACKLOG_SHARE,
-                        () -> pool.resourcePressure().disk().low()),
-                parts.regions().link());
+    /** Adds an action that runs after the workers have started. */
+    public void onStart(Runnable action) {
+        startActions.add(action);
     }
 
-    private static ShutdownArchiver.Peers peers(PoolMember pool) {
-        return new ShutdownArchiver.Peers(
-                pool.placements()::get, pool.self(), pool.consensus().messenger());
+    /** Adds a step of table changes. It has priority only over the steps that release replaced and deleted tables. */
+    public void addTableStep(TableStep step) {
+        tableSteps.add(tableSteps.size() - RELEASING_STEPS, step);
     }
 
-    private static Map<Class<? extends Job.Work>, JobWork> works(Parts parts, Limits limits, CrashGuard guard) {
-        PoolMember pool = parts.pool();
-        ObjectStores stores = parts.objectStores();
-        Map<Class<? extends Job.Work>, JobWork> works =
-                new HashMap<>(parts.exchange().works(pool, parts.runner(), stores, parts.scratch()));
-        works.put(
-                Job.Restore.class,
-                new RestoreJob(pool.groups(), parts.runner(), pool.tables()::current, stores, parts.scratch()));
-        works.put(BulkPut.class, parts.exchange().bulkPuts(pool, parts.runner(), stores, limits.collectionMaxBytes()));
-        works.replaceAll((kind, work) -> guard.guard(work));
-        return works;
+    /** Adds the consumers of one kind that a table has. */
+    public void addConsumers(Function<Table, List<ChangeConsumer>> ofTable) {
+        consumers.add(ofTable);
     }
 
-    private List<ChangeConsumer> consumers(Parts parts, Table table) {
-        if (table.status() == Table.Status.DELETING) {
-            return Stream.concat(parts.sinks().of(table).stream(), regions.consumers(table).stream())
-                    .toList();
-        }
-        return Stream.of(
-                        IndexConsumer.of(
-                                parts.pool().groups(),
-                                parts.observer(),
-                                table,
-                                parts.pool().hotKeys().counters()),
-                        parts.sinks().of(table),
-                        regions.consumers(table),
-                        migrations.consumers(table))
-                .flatMap(List::stream)
-                .toList();
+    /** Adds the implementation of a kind of job. */
+    public void addJob(Class<? extends Job.Work> kind, JobWork work) {
+        jobs.put(kind, crashGuard.guard(work));
+    }
+
+    /** Adds work that {@link #announceShutdown} announces, and {@link #finish} completes. */
+    public void addFinalWork(Runnable announce, Supplier<CompletionStage<?>> finish) {
+        finalWork.add(new FinalWork(announce, finish));
     }
 
     /** Starts all tasks. */
     public void start() {
         crashGuard.start();
         workers.forEach(Worker::start);
+        startActions.forEach(Runnable::run);
+    }
+
+    /** Called when the node begins to stop. */
+    public void announceShutdown() {
+        finalWork.forEach(work -> work.announce().run());
+    }
+
+    /** Completes when the work that must precede a shutdown has ended. */
+    public CompletionStage<Void> finish() {
+        return CompletableFuture.allOf(finalWork.stream()
+                .map(work -> work.finish().get().toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    /** Returns the threads on which changes are delivered. */
+    public Executor deliveryThreads() {
+        return deliveryThreads;
     }
 
     /** Returns this node's scheduler of change deliveries. */
     public DeliveryScheduler deliveries() {
         return deliveries;
-    }
-
-    /** Returns the background tasks for global tables. */
-    public RegionWork regions() {
-        return regions;
-    }
-
-    /** Returns the runners of live migrations. */
-    public MigrationWork migrations() {
-        return migrations;
     }
 
     /** Returns the task that deletes expired items. */
@@ -398,21 +293,6 @@ public final class BackgroundWork implements AutoCloseable {
     /** Returns the task that completes abandoned transactions. */
     public TransactionRecovery recovery() {
         return transactionRecovery;
-    }
-
-    /** Returns why this member does not record what recovery needs, for an administrator; null if it does. */
-    public String backupRejection() {
-        return archiveWork.rejection();
-    }
-
-    /** See {@link ArchiveWork#rpo}. */
-    public VerifiedRpo rpo() {
-        return archiveWork.rpo();
-    }
-
-    /** The step of the shutdown that archives the last writes. */
-    public ShutdownArchiver finalArchiving() {
-        return finalArchiving;
     }
 
     /** Returns the disk space on this member that eviction can free. */

@@ -1,7 +1,7 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.TlsPort;
+import dev.tepui.storage.feature.dax.cache.ResponseCache;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.admin.AccessState;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.DenialObserver;
@@ -12,13 +13,12 @@ import dev.tepui.storage.api.access.SignatureAuthentication;
 import dev.tepui.storage.api.access.sts.StsEndpoint;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.node.admin.AccessState;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.provisioning.AccessReviews;
-import dev.tepui.storage.pool.provisioning.OperatorConnection;
-import dev.tepui.storage.pool.provisioning.OperatorReviews;
-import dev.tepui.storage.pool.provisioning.TokenReviews;
+import dev.tepui.storage.pool.control.provisioning.AccessReviews;
+import dev.tepui.storage.pool.control.provisioning.OperatorConnection;
+import dev.tepui.storage.pool.control.provisioning.OperatorReviews;
+import dev.tepui.storage.pool.control.provisioning.TokenReviews;
+import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.node.mounted.MountedFiles;
+import dev.tepui.storage.mounted.MountedFiles;
 import dev.tepui.storage.task.Scheduler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;

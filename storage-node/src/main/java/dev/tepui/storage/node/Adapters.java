@@ -1,10 +1,10 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.group.encryption.KeyRing;
-import dev.tepui.storage.node.tls.NodeTls;
-import dev.tepui.storage.pool.load.CpuUsage;
-import dev.tepui.storage.pool.membership.NodeDirectory;
-import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.mounted.tls.NodeTls;
+import dev.tepui.storage.pool.member.load.CpuUsage;
+import dev.tepui.storage.pool.member.membership.NodeDirectory;
+import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Timing;
 

@@ -11,20 +11,20 @@ final class ApiSettings {
 
     /** Builds the settings; {@code key} is null without TLS. */
     static Api.Settings of(Configuration configuration, X509ExtendedKeyManager key, boolean encrypted) {
-        AcceleratorSettings accelerator = configuration.accelerator();
-        TlsSettings tls = configuration.tls();
         return new Api.Settings(
                 server(configuration, configuration.ports().api())
-                        .with(tls.api(key))
+                        .with(configuration.tls().api(key))
                         .with(configuration.origins()),
-                accelerator.enabled()
-                        ? server(configuration, accelerator.port()).with(accelerator.tls(key, tls.tlsOnly()))
-                        : null,
-                accelerator.cache(),
                 configuration.region(),
                 encrypted,
-                configuration.collectionMaxBytes(),
-                configuration.streamRetentionMillis());
+                configuration.collectionMaxBytes());
+    }
+
+    /** The same for the DAX port. */
+    static ApiServerConfig ofAccelerator(Configuration configuration, X509ExtendedKeyManager key) {
+        AcceleratorSettings accelerator = configuration.accelerator();
+        return server(configuration, accelerator.port())
+                .with(accelerator.tls(key, configuration.tls().tlsOnly()));
     }
 
     private static ApiServerConfig server(Configuration configuration, int port) {

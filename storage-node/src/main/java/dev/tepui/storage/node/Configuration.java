@@ -10,7 +10,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.node.egress.Egress;
 import dev.tepui.storage.node.egress.ProxyRule;
-import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.request.protection.Disk;
 import dev.tepui.storage.wire.http.AllowedOrigins;
 import java.net.URI;
 import java.nio.file.Path;

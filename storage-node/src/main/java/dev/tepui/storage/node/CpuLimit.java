@@ -2,7 +2,7 @@ package dev.tepui.storage.node;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.tepui.storage.group.store.FailureText;
-import dev.tepui.storage.pool.load.CpuUsage;
+import dev.tepui.storage.pool.member.load.CpuUsage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

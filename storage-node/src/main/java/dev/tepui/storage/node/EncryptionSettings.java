@@ -1,9 +1,9 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.objectstore.s3.S3Credentials;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.node.keys.AwsKms;
 import dev.tepui.storage.node.keys.Vault;
+import dev.tepui.storage.objectstore.s3.S3Credentials;
 import java.net.URI;
 import java.nio.file.Path;
 

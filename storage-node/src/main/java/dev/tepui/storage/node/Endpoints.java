@@ -1,12 +1,10 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.api.Api;
-import dev.tepui.storage.background.region.RegionWork;
-import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.admin.AdminRoutes;
+import dev.tepui.storage.admin.AdminServer;
+import dev.tepui.storage.api.http.ApiServer;
 import dev.tepui.storage.group.consensus.Consensus;
-import dev.tepui.storage.node.admin.AdminRoutes;
-import dev.tepui.storage.node.admin.AdminServer;
-import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.pool.member.membership.ServiceReadiness;
 import dev.tepui.storage.task.Scheduler;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
@@ -16,15 +14,13 @@ import java.util.function.Supplier;
  * What a node serves on its {@link Listeners}.
  *
  * @param admin null for the standalone server
- * @param functions the Lambda Runtime API
  * @param failures the known failures that only a restart can fix; never blocks
  * @param consensus the source of the disk's health
  */
 public record Endpoints(
         Admin admin,
-        Api.Handlers api,
-        RegionWork regions,
-        RuntimeApiServer.Parts functions,
+        ApiServer.Parts api,
+        Features features,
         Supplier<List<String>> failures,
         Consensus consensus,
         Scheduler scheduler,

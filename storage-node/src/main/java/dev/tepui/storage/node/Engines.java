@@ -1,17 +1,17 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.admin.NodeStatus;
-import dev.tepui.storage.archive.file.ScratchSpace;
+import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.SyncDelays;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.node.metrics.WritePathMetrics;
+import dev.tepui.storage.metrics.WritePathMetrics;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Optional;

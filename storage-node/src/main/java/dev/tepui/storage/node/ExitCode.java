@@ -2,7 +2,7 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.group.store.StoreException;
-import dev.tepui.storage.pool.membership.DataDirectoryException;
+import dev.tepui.storage.pool.member.membership.DataDirectoryException;
 import java.net.BindException;
 
 /**

@@ -1,8 +1,6 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.encrypted.EncryptedStores;
-import dev.tepui.storage.archive.objectstore.encrypted.ObjectKeys;
+import dev.tepui.storage.admin.EncryptionState;
 import dev.tepui.storage.background.maintenance.FileEncryptionTask;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.encryption.EncryptedFiles;
@@ -12,11 +10,13 @@ import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.node.admin.EncryptionState;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.encrypted.EncryptedStores;
+import dev.tepui.storage.objectstore.encrypted.ObjectKeys;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.membership.NodeDirectory;
-import dev.tepui.storage.pool.message.MessageDispatcher;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.membership.NodeDirectory;
+import dev.tepui.storage.pool.member.message.MessageDispatcher;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.background.migration.source.SourceSettings;
-import dev.tepui.storage.background.migration.source.SourceTable;
-import dev.tepui.storage.background.sink.Poster;
+import dev.tepui.storage.admin.AdminToken;
+import dev.tepui.storage.feature.migration.source.SourceSettings;
+import dev.tepui.storage.feature.migration.source.SourceTable;
+import dev.tepui.storage.feature.sink.consumer.Poster;
 import dev.tepui.storage.model.identity.ExternalCredentials;
-import dev.tepui.storage.node.admin.AdminToken;
-import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.provisioning.OperatorConnection;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.pool.control.provisioning.OperatorConnection;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.Scheduler;
 import java.util.function.LongSupplier;
 

@@ -1,57 +1,56 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.admin.AdminPort;
+import dev.tepui.storage.admin.AdminRoutes;
+import dev.tepui.storage.admin.AdminServer;
+import dev.tepui.storage.admin.AdminToken;
+import dev.tepui.storage.admin.IntegrityAdmin;
+import dev.tepui.storage.admin.ProbeAdmin;
+import dev.tepui.storage.admin.StatusReport;
+import dev.tepui.storage.admin.StatusSections;
 import dev.tepui.storage.api.Api;
-import dev.tepui.storage.api.bulk.BulkPutAuthorizer;
-import dev.tepui.storage.archive.objectstore.ObjectStoreProbe;
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.encrypted.MissingKeys;
 import dev.tepui.storage.background.BackgroundWork;
-import dev.tepui.storage.background.importexport.ImportExportContext;
 import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.maintenance.SplitPolicy;
-import dev.tepui.storage.background.region.RegionWork;
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.feature.Core;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.metrics.AccessMetrics;
+import dev.tepui.storage.metrics.CertificateMetrics;
+import dev.tepui.storage.metrics.IntegrityMetrics;
+import dev.tepui.storage.metrics.TableScopedMetrics;
+import dev.tepui.storage.metrics.TaskMetrics;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.ExternalCredentials;
+import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RebalancePlanner;
-import dev.tepui.storage.node.admin.AdminToken;
-import dev.tepui.storage.node.admin.IntegrityAdmin;
-import dev.tepui.storage.node.admin.ProbeAdmin;
-import dev.tepui.storage.node.admin.StatusReport;
-import dev.tepui.storage.node.admin.StatusSections;
-import dev.tepui.storage.node.metrics.AccessMetrics;
-import dev.tepui.storage.node.metrics.AntiEntropyMetrics;
-import dev.tepui.storage.node.metrics.CacheMetrics;
-import dev.tepui.storage.node.metrics.CertificateMetrics;
-import dev.tepui.storage.node.metrics.IntegrityMetrics;
-import dev.tepui.storage.node.metrics.TableScopedMetrics;
-import dev.tepui.storage.node.metrics.TaskMetrics;
-import dev.tepui.storage.node.mounted.CredentialsFile;
-import dev.tepui.storage.node.tls.NodeTls;
-import dev.tepui.storage.node.tls.TlsState;
+import dev.tepui.storage.mounted.CredentialsFile;
+import dev.tepui.storage.mounted.tls.NodeTls;
+import dev.tepui.storage.mounted.tls.TlsState;
+import dev.tepui.storage.objectstore.ObjectStoreProbe;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.encrypted.MissingKeys;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.admission.BackgroundBudget;
-import dev.tepui.storage.pool.catalogue.TableHoldGate;
-import dev.tepui.storage.pool.damage.Incidents;
-import dev.tepui.storage.pool.load.CpuUsage;
-import dev.tepui.storage.pool.load.LoadMeter;
-import dev.tepui.storage.pool.membership.Membership;
-import dev.tepui.storage.pool.membership.NodeDirectory;
-import dev.tepui.storage.pool.membership.Readiness;
-import dev.tepui.storage.pool.membership.ReadinessLog;
-import dev.tepui.storage.pool.membership.ServiceReadiness;
-import dev.tepui.storage.pool.message.MessageKind;
-import dev.tepui.storage.pool.placement.Placements;
-import dev.tepui.storage.pool.provisioning.CatalogueProvisioning;
-import dev.tepui.storage.pool.provisioning.OperatorConnection;
-import dev.tepui.storage.pool.provisioning.OperatorProvisioning;
-import dev.tepui.storage.pool.provisioning.Provisioning;
-import dev.tepui.storage.pool.region.RegionContact;
-import dev.tepui.storage.pool.region.RegionLink;
-import dev.tepui.storage.pool.repair.Scrubber;
+import dev.tepui.storage.pool.control.catalogue.Backups;
+import dev.tepui.storage.pool.control.catalogue.TableHoldGate;
+import dev.tepui.storage.pool.control.provisioning.CatalogueProvisioning;
+import dev.tepui.storage.pool.control.provisioning.OperatorConnection;
+import dev.tepui.storage.pool.control.provisioning.OperatorProvisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.integrity.damage.Incidents;
+import dev.tepui.storage.pool.integrity.repair.Scrubber;
+import dev.tepui.storage.pool.member.load.CpuUsage;
+import dev.tepui.storage.pool.member.load.LoadMeter;
+import dev.tepui.storage.pool.member.membership.Membership;
+import dev.tepui.storage.pool.member.membership.NodeDirectory;
+import dev.tepui.storage.pool.member.membership.Readiness;
+import dev.tepui.storage.pool.member.membership.ReadinessLog;
+import dev.tepui.storage.pool.member.membership.ServiceReadiness;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
+import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -61,7 +60,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
@@ -78,7 +76,6 @@ import java.util.function.Supplier;
 public final class Node implements AutoCloseable {
     private static final long REFRESH_MILLIS = 200;
     private static final long DRAIN_MILLIS = 5_000;
-    private static final long FIRST_STORE_CHECK_MILLIS = 2_000;
 
     private final Configuration configuration;
     private final NodeExtension extension;
@@ -99,7 +96,6 @@ public final class Node implements AutoCloseable {
     private final BackgroundRunner runner;
     private final RegionLink regions;
     private final ObjectStores objectStores;
-    private final ObjectStoreProbe storeCheck;
     private final BackgroundWork work;
     private final LoadMeter load;
     private final AccessControl access;
@@ -130,7 +126,7 @@ public final class Node implements AutoCloseable {
 
         // Loading the API model takes as long as opening the data, so both run in parallel.
         CompletableFuture<ApiModel> model = CompletableFuture.supplyAsync(
-                Api::loadModel, task -> machine.newThread("api-model", task).start());
+                Features::apiModel, task -> machine.newThread("api-model", task).start());
         try {
             AdminToken token = Configuration.load(() -> new AdminToken(configuration.adminTokenFile(), scheduler));
             ExternalCredentials credentials =
@@ -146,26 +142,30 @@ public final class Node implements AutoCloseable {
             pool = closing.add(poolMember(directory, placements, cpus));
             runner = new BackgroundRunner(scheduler, pool.router().admission().budget());
             regions = network.connectToRegions(scheduler, pool.clock());
-            SinkWiring sinks = closing.add(new SinkWiring(configuration, pool, runner, credentials));
             ObjectStores plain = network.openObjectStores();
             objectStores = closing.add(encryption.protect(plain, pool));
-            storeCheck = new ObjectStoreProbe(
-                    objectStores.ofPool(),
-                    configuration.node(),
-                    new MissingKeys(plain.ofPool(), encryption.ring())::find);
             OperatorConnection operator = network.connectToOperator(token);
             Provisioning provisioning = provisioning(operator);
             access = accessControl(operator, directory);
-            work = new BackgroundWork(
-                    workParts(directory, sinks, provisioning, model),
-                    workLimits(),
-                    source -> network.openSource(source, credentials, pool.clock()::timestampMillis));
+            work = backgroundWork(directory);
             load = new LoadMeter(loadSources(cpus), scheduler);
             pool.locals().onChanges(work.deliveries()::changed);
             integrity = integrity(directory);
-            listenForMembers();
             registerMetrics();
-            ports = closing.add(network.listen(endpoints(token, model.join(), provisioning, sinks)));
+            TableDefinitionJson definitions = new TableDefinitionJson(model.join());
+            Core core = core(model.join(), definitions, provisioning);
+            ObjectStoreProbe probe = new ObjectStoreProbe(
+                    objectStores.ofPool(),
+                    configuration.node(),
+                    new MissingKeys(plain.ofPool(), encryption.ring())::find);
+            Features features = extension.hasFeatures()
+                    ? Features.register(
+                            core,
+                            new Features.Resources(
+                                    configuration, extension, engines, network, tls, credentials, definitions, probe))
+                    : Features.NONE;
+            listenForMembers();
+            ports = closing.add(network.listen(endpoints(token, core, features)));
         } catch (RuntimeException failure) {
             closing.closeAll();
             throw failure;
@@ -196,46 +196,46 @@ public final class Node implements AutoCloseable {
         return new IntegrityAdmin(directory.incidents(), pool.repairs(), scrubber, work.comparisons(), interval);
     }
 
-    private BackgroundWork.Parts workParts(
-            NodeDirectory directory, SinkWiring sinks, Provisioning provisioning, CompletableFuture<ApiModel> model) {
-        return new BackgroundWork.Parts(
+    private BackgroundWork backgroundWork(NodeDirectory directory) {
+        return new BackgroundWork(
                 pool,
                 runner,
-                sinks.consumers(network.poster(), counters.deliveries(), extension),
-                counters.deliveries(),
-                counters.tables()::expired,
-                objectStores,
-                engines.openScratch(),
+                new BackgroundWork.Storage(
+                        engines.store(), engines.compactions(), engines.syncDelays(), objectStores.ofPool() != null),
+                new BackgroundWork.Limits(
+                        configuration.streamRetentionMillis(),
+                        configuration.collectionMaxBytes(),
+                        configuration.verificationMillis()),
                 new AttemptJournal(directory.attempts()),
-                new BackgroundWork.Storage(engines.store(), engines.compactions(), engines.syncDelays()),
-                counters.archives(),
-                new ImportExportContext(
-                        model::join,
-                        provisioning,
-                        configuration.region(),
-                        new BulkPutAuthorizer(access.access(), model::join)),
-                new RegionWork.Dependencies(
-                        configuration.region(),
-                        regions,
-                        provisioning,
-                        model.thenApply(TableDefinitionJson::new)::join,
-                        counters.regions(),
-                        configuration.regions().compareMillis(),
-                        configuration.regions().awayMillis()));
+                counters.deliveries(),
+                counters.tables()::expired);
     }
 
-    private Endpoints endpoints(AdminToken token, ApiModel model, Provisioning provisioning, SinkWiring sinks) {
-        TableDefinitionJson definitions = new TableDefinitionJson(model);
-        Api.Parts api = apiParts(extension.decorate(provisioning));
-        extension.attach(new NodeExtension.Host(api, definitions, scheduler::runNow, work.deliveries()));
-        Api.Settings settings = ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled());
-        Api.Handlers handlers = Api.handlers(model, api, settings);
-        handlers.cache().ifPresent(cache -> metrics.register(new CacheMetrics(closing.add(cache))));
+    private Core core(ApiModel model, TableDefinitionJson definitions, Provisioning provisioning) {
+        Api.Parts parts = apiParts(extension.decorate(provisioning));
+        extension.attach(new NodeExtension.Host(parts, definitions, scheduler::runNow, work.deliveries()));
+        Api api = new Api(model, parts, ApiSettings.of(configuration, tls.apiKey(), encryption.isEnabled()));
+        StatusReport status = new StatusReport(identity(), pool.membership()::poolId, this::readiness, pool::replicas);
+        Backups backups = pool.backups(objectStores.ofPool() != null);
+        AdminPort admin = new AdminPort(status, pool, backups, definitions, configuration.region(), scheduler);
+        addStatusSections(status);
+        integrity.register(admin.routes(), status);
+        return new Core(pool, runner, objectStores, provisioning, work, api, admin, counters, closing::add);
+    }
+
+    private AdminServer.Identity identity() {
+        Member self = configuration.self();
+        return new AdminServer.Identity(
+                configuration.node(), self.host(), self.zone(), configuration.pool(), version());
+    }
+
+    private Endpoints endpoints(AdminToken token, Core core, Features features) {
         return new Endpoints(
-                configuration.ports().admin() == 0 ? null : adminEndpoint(token, definitions),
-                handlers,
-                work.regions(),
-                sinks.functions(),
+                configuration.ports().admin() == 0
+                        ? null
+                        : adminEndpoint(token, core.admin().routes()),
+                core.api().server(),
+                features,
                 this::failures,
                 engines.consensus(),
                 scheduler,
@@ -248,7 +248,6 @@ public final class Node implements AutoCloseable {
                 scheduler,
                 provisioning,
                 extension.decorate(pool.capacities()),
-                objectStores,
                 regions,
                 access.access(),
                 new ServedRequests(
@@ -265,16 +264,6 @@ public final class Node implements AutoCloseable {
                 extension.adaptation(pool.tables(), pool.groups()));
     }
 
-    private BackgroundWork.Limits workLimits() {
-        return new BackgroundWork.Limits(
-                configuration.streamRetentionMillis(),
-                configuration.collectionMaxBytes(),
-                configuration.archiveMillis(),
-                configuration.archiveBacklogBytes(),
-                configuration.migrationSources(),
-                configuration.verificationMillis());
-    }
-
     private TlsState tlsState() {
         return tls.state(engines.plaintextPeers());
     }
@@ -283,25 +272,16 @@ public final class Node implements AutoCloseable {
         encryption.registerHandlers(pool.messages());
         access.grantCache().registerHandlers(pool.messages());
         work.versionUpgrader().registerHandlers(pool.messages());
-        pool.messages().register(work.finalArchiving()::handle, MessageKind.SHUTDOWN_POLL);
         engines.consensus().messenger().handle(pool.messages());
     }
 
-    private Endpoints.Admin adminEndpoint(AdminToken token, TableDefinitionJson definitions) {
-        AdminPort admin = new AdminPort(configuration, pool, this::readiness);
+    private Endpoints.Admin adminEndpoint(AdminToken token, AdminRoutes routes) {
         ExecutorService scrapes = machine.newPool("metrics", 2, Integer.MAX_VALUE);
         closing.add(scrapes::shutdownNow);
         Supplier<Tenants> tenants = () -> pool.tables().current().tenants();
-        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics, tenants)
-                .register(admin.routes(), token);
-        admin.addPoolRoutes(pool.backups(objectStores.ofPool() != null), definitions, scheduler);
-        addStatusSections(admin.status());
-        integrity.register(admin.routes(), admin.status());
-        return admin.endpoint(token, this::tlsState, service);
-    }
-
-    private List<RegionContact> contacts() {
-        return regions.others().stream().map(regions::contact).toList();
+        new ProbeAdmin(scrapes, this::readiness, service, this::failures, metrics, tenants).register(routes, token);
+        return new Endpoints.Admin(
+                routes, new AdminServer.Guard(identity(), token, pool.membership()::poolId, this::tlsState), service);
     }
 
     private void addStatusSections(StatusReport status) {
@@ -310,7 +290,6 @@ public final class Node implements AutoCloseable {
                 pool.resourcePressure()::disk, engines.consensus()::diskHealth, work::keptBytes, engines::ownBytes));
         status.add(report -> engines.indexMemory().ifPresent(memory -> report.put("indexMemory", memory)));
         status.add(StatusSections.load(load::load));
-        status.add(StatusSections.objectStore(this::objectStore, pool.tables()::current));
         status.add(StatusSections.restrictions(
                 configuration.migrationSources(),
                 configuration.objectStore().allowed().stream()
@@ -319,7 +298,6 @@ public final class Node implements AutoCloseable {
         status.add(StatusSections.tls(this::tlsState));
         status.add(StatusSections.access(access::state));
         status.add(StatusSections.encryption(encryption::state));
-        status.add(StatusSections.regions(this::contacts));
         status.add(StatusSections.settings(pool.tables()::current));
         status.add(StatusSections.placement(pool.placements(), this::groupsLeft));
     }
@@ -350,9 +328,7 @@ public final class Node implements AutoCloseable {
         metrics.register(new CertificateMetrics(this::tlsState, machine::epochMillis));
         metrics.register(new TaskMetrics(scheduler::taskHealth));
         metrics.register(new IntegrityMetrics(integrity::state, machine::epochMillis));
-        metrics.register(new AntiEntropyMetrics(pool.tables()::current));
         counters.deliveries().watch(work.deliveries()::statuses, metrics);
-        counters.regions().watch(this::contacts, work.deliveries()::statuses, machine::epochMillis, metrics);
     }
 
     private LoadMeter.Sources loadSources(CpuUsage cpus) {
@@ -366,16 +342,6 @@ public final class Node implements AutoCloseable {
                 work::keptBytes);
     }
 
-    private ObjectStoreProbe.State objectStore() {
-        ObjectStoreProbe.State state = storeCheck.state();
-        String rejection = work.backupRejection();
-        return new ObjectStoreProbe.State(
-                state.configured(),
-                state.failure() == null ? rejection : state.failure(),
-                work.rpo(),
-                state.missingKey());
-    }
-
     /**
      * Joins or bootstraps the pool in the background. Leader tasks start without waiting for that, because this node
      * may lead each group as soon as it has it, and the last group may take long to arrive.
@@ -387,7 +353,6 @@ public final class Node implements AutoCloseable {
         pool.start();
         encryption.start(pool, engines.encryptedFiles(), scheduler);
         work.start();
-        startStoreCheck();
         load.start();
         integrity.scrubber().start();
         Membership membership = pool.membership();
@@ -408,19 +373,6 @@ public final class Node implements AutoCloseable {
                         serving.completeExceptionally(failure);
                     }
                 });
-    }
-
-    private void startStoreCheck() {
-        if (objectStores.ofPool() != null) {
-            Executor lane = runner.lane("object-store-check", 1);
-            new PeriodicTask(
-                            "object-store-check",
-                            ObjectStoreProbe.PERIOD_MILLIS,
-                            scheduler,
-                            () -> CompletableFuture.runAsync(storeCheck::poll, lane))
-                    .withDelay(storeCheck::delayMillis)
-                    .startAfter(FIRST_STORE_CHECK_MILLIS);
-        }
     }
 
     /** Completes when the API is served, or exceptionally if startup fails. */
@@ -467,7 +419,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        work.finalArchiving().announceShutdown();
+        work.announceShutdown();
         CompletableFuture<Void> receivesNoClients = scheduler.after(configuration.stopDelayMillis());
         ports.windDown();
         await(pool.leadership().drain(DRAIN_MILLIS));
@@ -478,7 +430,7 @@ public final class Node implements AutoCloseable {
         }
         if (extension.archivesAtShutdown() && !pool.isFenced()) {
             // A fenced member's data is obsolete.
-            await(work.finalArchiving().awaitArchived());
+            await(work.finish());
         }
         ports.closeToRegions();
         load.close();

@@ -2,12 +2,12 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
-import dev.tepui.storage.background.sink.destination.Destination;
+import dev.tepui.storage.feature.sink.destination.Destination;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.capacity.TableCapacities;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +28,11 @@ public interface NodeExtension {
         public PoolMember pool() {
             return api.pool();
         }
+    }
+
+    /** Whether the node registers its {@link Features}. Without them, it serves only tables and items. */
+    default boolean hasFeatures() {
+        return true;
     }
 
     /** Called once, before the node starts. */

@@ -1,8 +1,8 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.pool.damage.FailedStarts;
-import dev.tepui.storage.pool.damage.Incidents;
+import dev.tepui.storage.pool.integrity.damage.FailedStarts;
+import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.task.Machine;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

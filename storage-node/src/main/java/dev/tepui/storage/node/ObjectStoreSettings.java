@@ -1,16 +1,16 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.azure.AzureAccount;
-import dev.tepui.storage.archive.objectstore.confined.ConfinedStores;
-import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
-import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
-import dev.tepui.storage.archive.objectstore.gcs.GcsAccount;
-import dev.tepui.storage.archive.objectstore.remote.RemoteStores;
-import dev.tepui.storage.archive.objectstore.remote.StoreAccount;
-import dev.tepui.storage.archive.objectstore.remote.Timeouts;
-import dev.tepui.storage.archive.objectstore.s3.S3Account;
-import dev.tepui.storage.archive.objectstore.s3.S3Settings;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.azure.AzureAccount;
+import dev.tepui.storage.objectstore.confined.ConfinedStores;
+import dev.tepui.storage.objectstore.confined.StoreLocation;
+import dev.tepui.storage.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.objectstore.gcs.GcsAccount;
+import dev.tepui.storage.objectstore.remote.RemoteStores;
+import dev.tepui.storage.objectstore.remote.StoreAccount;
+import dev.tepui.storage.objectstore.remote.Timeouts;
+import dev.tepui.storage.objectstore.s3.S3Account;
+import dev.tepui.storage.objectstore.s3.S3Settings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,25 +2,23 @@ package dev.tepui.storage.node;
 
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.node.metrics.AdmissionMetrics;
-import dev.tepui.storage.node.metrics.HotKeyMetrics;
-import dev.tepui.storage.node.metrics.IndexMemoryMetrics;
-import dev.tepui.storage.node.metrics.MigrationMetrics;
-import dev.tepui.storage.node.metrics.NodeMetrics;
-import dev.tepui.storage.node.metrics.OwnFilesMetrics;
-import dev.tepui.storage.node.metrics.RecoveryMetrics;
-import dev.tepui.storage.node.metrics.StoppedGroupMetrics;
-import dev.tepui.storage.node.metrics.TableLimitMetrics;
-import dev.tepui.storage.node.metrics.TableSizeMetrics;
-import dev.tepui.storage.node.metrics.TenantMetrics;
-import dev.tepui.storage.node.metrics.WritePathMetrics;
+import dev.tepui.storage.metrics.AdmissionMetrics;
+import dev.tepui.storage.metrics.HotKeyMetrics;
+import dev.tepui.storage.metrics.IndexMemoryMetrics;
+import dev.tepui.storage.metrics.NodeMetrics;
+import dev.tepui.storage.metrics.OwnFilesMetrics;
+import dev.tepui.storage.metrics.StoppedGroupMetrics;
+import dev.tepui.storage.metrics.TableLimitMetrics;
+import dev.tepui.storage.metrics.TableSizeMetrics;
+import dev.tepui.storage.metrics.TenantMetrics;
+import dev.tepui.storage.metrics.WritePathMetrics;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.protection.TenantSizes;
+import dev.tepui.storage.pool.request.protection.TenantSizes;
 import io.prometheus.client.CollectorRegistry;
 import java.util.function.BooleanSupplier;
 
 /**
- * Registers the Prometheus collectors that read the state of this member, its tables and their backups on each scrape.
+ * Registers the Prometheus collectors that read the state of this member and its tables on each scrape.
  *
  * @param ready whether the node is ready
  */
@@ -62,8 +60,5 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
                 new TenantSizes(pool.locals()::catalogue, pool.router(), pool.clock()::timestampMillis)));
         metrics.register(
                 new HotKeyMetrics(pool.locals()::catalogue, pool.hotKeys().counters()));
-        metrics.register(new MigrationMetrics(work.migrations()::statuses, pool.clock()::timestampMillis));
-        metrics.register(new RecoveryMetrics(new RecoveryMetrics.Sources(
-                pool.locals()::catalogue, pool.router()::count, pool::leads, pool.locals()::read, pool.clock())));
     }
 }

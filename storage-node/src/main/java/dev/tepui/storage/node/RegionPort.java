@@ -1,12 +1,13 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.api.http.ForwardedRequests;
-import dev.tepui.storage.node.metrics.RegionCaMetrics;
-import dev.tepui.storage.node.tls.RegionTls;
-import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.region.RegionClient;
-import dev.tepui.storage.pool.region.RegionLink;
-import dev.tepui.storage.pool.region.RegionServer;
+import dev.tepui.storage.feature.region.RegionCaMetrics;
+import dev.tepui.storage.feature.region.api.ForwardedRequests;
+import dev.tepui.storage.feature.region.link.RegionClient;
+import dev.tepui.storage.feature.region.link.RegionServer;
+import dev.tepui.storage.feature.region.link.RegionTls;
+import dev.tepui.storage.feature.region.replication.RegionWork;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.Scheduler;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +46,8 @@ final class RegionPort implements AutoCloseable {
 
     /** Connects to the peer regions and starts the server. Completes once it is listening. */
     CompletionStage<Integer> start(Endpoints endpoints) {
-        if (tls == null) {
+        RegionWork regions = endpoints.features().regions();
+        if (tls == null || regions == null) {
             return CompletableFuture.completedFuture(0);
         }
         endpoints
@@ -57,9 +59,9 @@ final class RegionPort implements AutoCloseable {
                 tls::peers,
                 tls.key(),
                 poolTime,
-                endpoints.regions().host(),
-                endpoints.regions()::take,
-                new ForwardedRequests(endpoints.api().api())::execute,
+                regions.host(),
+                regions::take,
+                new ForwardedRequests(endpoints.api())::execute,
                 executor));
         return server.start(
                 vertx, configuration.listenAddress(), configuration.regions().port());

@@ -1,6 +1,6 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.node.tls.RegionTls;
+import dev.tepui.storage.feature.region.link.RegionTls;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.archive.file.ScratchSpace;
+import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
-import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.request.protection.Disk;
 import dev.tepui.storage.task.DirectoryTrees;
 import java.io.File;
 import java.io.IOException;

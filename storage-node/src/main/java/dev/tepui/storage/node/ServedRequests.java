@@ -3,7 +3,7 @@ package dev.tepui.storage.node;
 import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.request.CompletedRequest;
 import dev.tepui.storage.api.request.RequestObserver;
-import dev.tepui.storage.pool.membership.ServiceReadiness;
+import dev.tepui.storage.pool.member.membership.ServiceReadiness;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

@@ -1,12 +1,14 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.admin.AdminServer;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.connection.ClientServer;
-import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.api.http.ApiServer;
+import dev.tepui.storage.feature.dax.server.DaxServer;
+import dev.tepui.storage.feature.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.group.consensus.Consensus;
-import dev.tepui.storage.node.admin.AdminServer;
-import dev.tepui.storage.node.metrics.ProcessMetrics;
-import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.metrics.ProcessMetrics;
+import dev.tepui.storage.mounted.tls.NodeTls;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +47,9 @@ final class SocketListeners implements Listeners {
         this.endpoints = endpoints;
         ProcessMetrics.register(endpoints.metrics());
         admin = endpoints.admin() == null ? null : openAdminPort(endpoints.admin(), tls);
-        servers = Api.Servers.of(vertx, endpoints.api());
+        DaxServer.Parts dax = endpoints.features().dax();
+        servers =
+                new Api.Servers(new ApiServer(vertx, endpoints.api()), dax == null ? null : new DaxServer(vertx, dax));
         Consensus consensus = endpoints.consensus();
         // The catalogue on a stalled disk falls behind, and leaving the Service does not end open connections.
         BooleanSupplier isStale = () -> consensus.diskHealth().isStalled() && consensus.avoidsLeadership();
@@ -96,10 +100,11 @@ final class SocketListeners implements Listeners {
     /** A member without this port still passes its batches to the functions that are connected to other members. */
     private CompletionStage<Void> openToFunctions() {
         int port = configuration.ports().lambda();
-        if (port == 0) {
+        RuntimeApiServer.Parts served = endpoints.features().functions();
+        if (port == 0 || served == null) {
             return DONE;
         }
-        RuntimeApiServer server = new RuntimeApiServer(endpoints.functions(), configuration.listenAddress(), port);
+        RuntimeApiServer server = new RuntimeApiServer(served, configuration.listenAddress(), port);
         return PortException.withPortName(
                         configuration,
                         "Lambda",

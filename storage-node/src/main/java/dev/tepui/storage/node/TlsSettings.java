@@ -1,7 +1,7 @@
 package dev.tepui.storage.node;
 
 import dev.tepui.storage.api.connection.TlsPort;
-import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.mounted.tls.NodeTls;
 import java.util.List;
 import javax.net.ssl.X509ExtendedKeyManager;
 

@@ -3,10 +3,10 @@ package dev.tepui.storage.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.confined.StoreLocation;
-import dev.tepui.storage.archive.objectstore.s3.S3Settings;
 import dev.tepui.storage.group.consensus.raft.RaftConsensus;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.confined.StoreLocation;
+import dev.tepui.storage.objectstore.s3.S3Settings;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.URI;

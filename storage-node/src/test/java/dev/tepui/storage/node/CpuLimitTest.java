@@ -2,7 +2,7 @@ package dev.tepui.storage.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.pool.load.CpuUsage;
+import dev.tepui.storage.pool.member.load.CpuUsage;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;

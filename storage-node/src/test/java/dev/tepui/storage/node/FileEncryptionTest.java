@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.node.keys.KeyServer;
 import dev.tepui.storage.node.keys.KeyServer.Fault;
-import dev.tepui.storage.pool.membership.NodeDirectory;
+import dev.tepui.storage.pool.member.membership.NodeDirectory;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,9 +24,13 @@ public final class NodeInProcess implements AutoCloseable {
      * default. Throws what {@link Main} would report, see {@link #exitCode}.
      */
     public static NodeInProcess start(Map<String, String> environment) {
+        return start(environment, NodeExtension.NONE);
+    }
+
+    static NodeInProcess start(Map<String, String> environment, NodeExtension extension) {
         Map<String, String> all = new HashMap<>(environment);
         all.putIfAbsent("TEPUI_GROUPS", "3");
-        Node node = NodeOpener.open(keepingStreams(Configuration.from(all)), NodeExtension.NONE);
+        Node node = NodeOpener.open(keepingStreams(Configuration.from(all)), extension);
         node.start();
         return new NodeInProcess(node);
     }

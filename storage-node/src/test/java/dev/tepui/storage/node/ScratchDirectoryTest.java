@@ -2,7 +2,7 @@ package dev.tepui.storage.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.archive.file.ScratchSpace;
+import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.testing.IntegrationTest;

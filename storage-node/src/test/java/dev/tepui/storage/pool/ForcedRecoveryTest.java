@@ -22,7 +22,7 @@ import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.PoolInProcess.Node;
-import dev.tepui.storage.pool.membership.ForcedRecovery;
+import dev.tepui.storage.pool.member.membership.ForcedRecovery;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

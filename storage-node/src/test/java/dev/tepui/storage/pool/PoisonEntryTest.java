@@ -14,7 +14,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.PoolInProcess.Node;
-import dev.tepui.storage.pool.poison.PoisonEntries;
+import dev.tepui.storage.pool.integrity.poison.PoisonEntries;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;

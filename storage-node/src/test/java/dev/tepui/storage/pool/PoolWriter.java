@@ -13,7 +13,7 @@ import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

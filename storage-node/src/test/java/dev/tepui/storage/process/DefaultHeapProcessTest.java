@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.LoopbackNetwork;
-import dev.tepui.storage.api.dax.RawDax;
-import dev.tepui.storage.api.dax.cbor.CborWriter;
+import dev.tepui.storage.feature.dax.cbor.CborWriter;
+import dev.tepui.storage.feature.dax.server.RawDax;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;

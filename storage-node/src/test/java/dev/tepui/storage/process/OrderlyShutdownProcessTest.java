@@ -5,9 +5,9 @@ import static dev.tepui.storage.process.PoolOfProcesses.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.archive.file.PoolFiles;
-import dev.tepui.storage.archive.file.PoolState;
-import dev.tepui.storage.archive.objectstore.directory.DirectoryStores;
+import dev.tepui.storage.feature.backup.file.PoolFiles;
+import dev.tepui.storage.feature.backup.file.PoolState;
+import dev.tepui.storage.objectstore.directory.DirectoryStores;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.SystemTest;
 import io.vertx.core.json.JsonObject;

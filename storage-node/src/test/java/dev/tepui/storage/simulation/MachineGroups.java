@@ -13,7 +13,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.tepui.storage.stored;
 
-import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.feature.stream.StreamOperations;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 
 /** A test client for the node at an address, on the standard ports. */
-record Client(String address) {
+public record Client(String address) {
     /** A pseudo-operation that returns all records of all streams of a table, by shard. */
     static final String STREAM_RECORDS = "StreamRecords";
 
@@ -23,7 +23,7 @@ record Client(String address) {
      * Returns an operation's response; an error response has its HTTP status under {@code "status"}. Operations of
      * services other than DynamoDB and DynamoDB Streams are prefixed with the service name and a dot.
      */
-    JsonObject ask(String operation, JsonObject request) {
+    public JsonObject ask(String operation, JsonObject request) {
         if (operation.equals(STREAM_RECORDS)) {
             return streamRecords(request.getString("TableName"));
         }
@@ -40,7 +40,7 @@ record Client(String address) {
     }
 
     /** Like {@link #ask}, but throws an AssertionError unless the call succeeds. */
-    JsonObject order(String operation, JsonObject request) {
+    public JsonObject order(String operation, JsonObject request) {
         JsonObject response = ask(operation, request);
         if (response.containsKey("status")) {
             throw new AssertionError(operation + " " + request + ": " + response);
@@ -49,7 +49,7 @@ record Client(String address) {
     }
 
     /** Calls the admin port and throws an AssertionError unless the call succeeds. */
-    String admin(String method, String path, String body) {
+    public String admin(String method, String path, String body) {
         HttpResponse<String> response = call(method, path, body);
         if (response.statusCode() / 100 != 2) {
             throw new AssertionError(path + ": " + response.statusCode() + " " + response.body());

@@ -15,7 +15,7 @@ import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
 import dev.tepui.storage.model.table.TableReplicas;
-import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

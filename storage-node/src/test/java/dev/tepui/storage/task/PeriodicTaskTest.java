@@ -2,7 +2,7 @@ package dev.tepui.storage.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;

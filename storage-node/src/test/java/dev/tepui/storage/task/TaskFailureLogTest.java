@@ -2,11 +2,11 @@ package dev.tepui.storage.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.NotLeaderException;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletionException;

@@ -123,7 +123,7 @@ public final class Targets implements AutoCloseable {
 
     /** An echo server for the DAX protocol, which returns each packet as a response. */
     public Target frameEcho() {
-        return echo(ECHO_FRAMES, "dev.tepui.storage.api.dax.FrameEchoServer");
+        return echo(ECHO_FRAMES, "dev.tepui.storage.feature.dax.server.FrameEchoServer");
     }
 
     private Target echo(String name, String main) {

@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.CompiledStatement;
+import dev.tepui.storage.api.operation.RequestStatement;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.wire.error.ApiError;
@@ -82,7 +82,7 @@ public final class AuditLog {
             boolean wasCompiled = error == null
                     || error.type() == ApiError.Type.CONDITIONAL_CHECK_FAILED
                     || error.type().isAccessError() && call.requiresPlanAuthorization();
-            return wasCompiled && call.statements().stream().allMatch(CompiledStatement::isValid);
+            return wasCompiled && call.statements().stream().allMatch(RequestStatement::isValid);
         }
 
         boolean isReadOnly() {

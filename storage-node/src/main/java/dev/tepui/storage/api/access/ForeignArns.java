@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.CompiledStatement;
+import dev.tepui.storage.api.operation.RequestStatement;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.wire.error.ApiError;
@@ -58,10 +58,10 @@ final class ForeignArns {
             return arns;
         }
         List<String> all = new ArrayList<>(arns);
-        for (CompiledStatement compiled : call.statements()) {
-            String table = compiled.table();
-            if (table != null && TableArn.isArn(table)) {
-                all.add(table);
+        for (RequestStatement statement : call.statements()) {
+            RequestStatement.Access access = statement.access();
+            if (access != null && TableArn.isArn(access.table())) {
+                all.add(access.table());
             }
         }
         return all;

@@ -6,7 +6,7 @@ import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.provisioning.AccessReviews;
+import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TableName;
 import java.util.ArrayList;

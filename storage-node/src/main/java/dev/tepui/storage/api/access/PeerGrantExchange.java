@@ -5,7 +5,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,12 +14,10 @@ import static dev.tepui.storage.model.identity.Permission.WRITE_ITEMS;
 
 import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.CompiledStatement;
 import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.ItemPlan.Kind;
-import dev.tepui.storage.api.partiql.ParsedStatement;
-import dev.tepui.storage.api.partiql.Statement;
-import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.api.operation.RequestStatement;
+import dev.tepui.storage.api.stream.ShardIterator;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.ResourceArns;
@@ -32,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -258,7 +257,7 @@ final class RequiredPermissions {
     private void streams() {
         put("DescribeStream", arn("StreamArn", READ_ITEMS));
         put("GetRecords", (action, request, scope) -> {
-            String stream = StreamOperations.streamOf(request.string("ShardIterator"));
+            String stream = ShardIterator.streamOf(request.string("ShardIterator"));
             return stream == null ? List.of() : one(action, scope.returned(stream), READ_ITEMS);
         });
         put("GetShardIterator", arn("StreamArn", READ_ITEMS));
@@ -363,32 +362,12 @@ final class RequiredPermissions {
         };
     }
 
-    /**
-     * An invalid statement requires nothing, because it is rejected for every caller. The exception is one that names
-     * an index: its error reveals the key schema of the index, so it requires the permission to read that.
-     */
-    private List<RequiredPermission> statements(List<CompiledStatement> statements, AccountScope scope) {
-        List<RequiredPermission> demands = new ArrayList<>();
-        for (CompiledStatement compiled : statements) {
-            if (compiled.isValid()) {
-                demands.add(statement(compiled.statement(), scope));
-            } else if (compiled.namedIndex() instanceof ParsedStatement.NamedIndex(String table, String index)) {
-                demands.add(statement(Kind.READ, path(scope.table(table), index)));
-            }
-        }
-        return demands;
-    }
-
-    private RequiredPermission statement(Statement statement, AccountScope scope) {
-        String table = scope.table(statement.table());
-
-        return switch (statement) {
-            case Statement.Select select -> statement(Kind.READ, path(table, select.index()));
-            case Statement.Exists(var select) -> statement(Kind.CHECK, path(table, select.index()));
-            case Statement.Insert ignored -> statement(Kind.PUT, table);
-            case Statement.Change ignored -> statement(Kind.UPDATE, table);
-            case Statement.Delete ignored -> statement(Kind.DELETE, table);
-        };
+    private List<RequiredPermission> statements(List<RequestStatement> statements, AccountScope scope) {
+        return statements.stream()
+                .map(RequestStatement::access)
+                .filter(Objects::nonNull)
+                .map(access -> statement(access.kind(), path(scope.table(access.table()), access.index())))
+                .toList();
     }
 
     private List<RequiredPermission> createTable(String action, Structure request, AccountScope scope) {

@@ -1,6 +1,6 @@
 package dev.tepui.storage.api.connection;
 
-import dev.tepui.storage.pool.admission.Ticket;
+import dev.tepui.storage.pool.request.admission.Ticket;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;

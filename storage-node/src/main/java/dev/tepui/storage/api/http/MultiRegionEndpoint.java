@@ -2,8 +2,8 @@ package dev.tepui.storage.api.http;
 
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.table.TableEncryption;
-import dev.tepui.storage.pool.region.ForwardedRequest;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.pool.control.region.ForwardedRequest;
+import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.buffer.Buffer;
@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  */
 public record MultiRegionEndpoint(String here, RegionLink link) {
     /** The operations that manage a replica. Items never travel this way. */
-    static final Set<String> OPERATIONS = Set.of(
+    public static final Set<String> OPERATIONS = Set.of(
             "DescribeTable",
             "UpdateTable",
             "DescribeTimeToLive",

@@ -14,7 +14,7 @@ import dev.tepui.storage.api.request.RequestIds;
 import dev.tepui.storage.api.request.RequestObserver;
 import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.identity.Caller;
-import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;

@@ -2,7 +2,7 @@ package dev.tepui.storage.api.insights;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletionStage;
 

@@ -8,7 +8,7 @@ import dev.tepui.storage.model.table.InsightsSetting;
 import dev.tepui.storage.model.table.InsightsSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.InsightsJson;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.expression.ExpressionException;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.provisioning.Provisioning.NotAppliedException;
-import dev.tepui.storage.pool.provisioning.Provisioning.RejectedException;
+import dev.tepui.storage.pool.control.provisioning.Provisioning.NotAppliedException;
+import dev.tepui.storage.pool.control.provisioning.Provisioning.RejectedException;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.Type;

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

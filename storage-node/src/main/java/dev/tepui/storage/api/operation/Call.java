@@ -7,8 +7,8 @@ import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.admission.Admission;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
@@ -34,8 +34,10 @@ public final class Call {
     private BooleanSupplier isDeduplicated;
     /** Null for a request that is not subject to admission. */
     private RequestAdmission admission;
+    /** Null if the request cannot have statements. */
+    private Operation operation;
     /** Null until they are needed. */
-    private List<CompiledStatement> statements;
+    private List<RequestStatement> statements;
     /** Null if the request is authorized regardless of the items that it accesses. */
     private PlanAuthorizer planAuthorizer;
 
@@ -170,10 +172,15 @@ public final class Call {
         return body;
     }
 
+    /** Sets the operation that compiles the request's {@link #statements}. */
+    public void setOperation(Operation compiler) {
+        operation = compiler;
+    }
+
     /** The PartiQL statements of the request, compiled on first use; empty for other operations. */
-    public List<CompiledStatement> statements() {
+    public List<RequestStatement> statements() {
         if (statements == null) {
-            statements = CompiledStatement.allOf(request);
+            statements = operation == null ? List.of() : operation.compile(request);
         }
         return statements;
     }

@@ -2,8 +2,8 @@ package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
-import dev.tepui.storage.pool.admission.Costs;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.admission.Costs;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -1,6 +1,8 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.wire.json.JsonOutput;
+import dev.tepui.storage.wire.shape.Structure;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** One operation of the API. Thread-safe. Non-blocking. */
@@ -18,4 +20,9 @@ public interface Operation {
      * completes on a thread of the consensus engine, where dependent stages must do little work.
      */
     CompletionStage<ResponseBody> handle(Call call);
+
+    /** Compiles the statements of a request, in their order. Use {@link Call#statements}, which does so only once. */
+    default List<RequestStatement> compile(Structure request) {
+        return List.of();
+    }
 }

@@ -1,7 +1,6 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.api.operation.legacy.LegacyProjection;
-import dev.tepui.storage.api.partiql.Statement;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.expression.Projection;
@@ -19,17 +18,6 @@ public record ReadOptions(Projection projection, boolean consistent) {
         Projection older = LegacyProjection.of(request);
         Projection projection = ExpressionParameters.OF_READ.read(request).projection();
         return new ReadOptions(projection == null ? older : projection, request.isTrue("ConsistentRead"));
-    }
-
-    /** The options of a single-item SELECT statement. */
-    public static ReadOptions of(Statement.Select select, boolean consistent) {
-        if (select.columns() == null) {
-            return new ReadOptions(null, consistent);
-        }
-        return new ReadOptions(
-                new Projection(
-                        select.columns().stream().map(Statement.Column::path).toList()),
-                consistent);
     }
 
     /** Rejects a nested path into a key attribute. */

@@ -1,11 +1,11 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.scaling.Units;
-import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.admission.Gate;
-import dev.tepui.storage.pool.admission.Rejection;
-import dev.tepui.storage.pool.admission.Ticket;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Gate;
+import dev.tepui.storage.pool.request.admission.Rejection;
+import dev.tepui.storage.pool.request.admission.Ticket;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Phase;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timeline;

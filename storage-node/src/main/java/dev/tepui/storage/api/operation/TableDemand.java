@@ -4,8 +4,8 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.admission.Costs;
-import dev.tepui.storage.pool.admission.Demand;
+import dev.tepui.storage.pool.request.admission.Costs;
+import dev.tepui.storage.pool.request.admission.Demand;
 
 /**
  * What a request needs from this member, and the table that is charged for it. A request for several tables is charged

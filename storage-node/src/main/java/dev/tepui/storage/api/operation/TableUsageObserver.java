@@ -1,6 +1,6 @@
 package dev.tepui.storage.api.operation;
 
-import dev.tepui.storage.pool.admission.Rejection;
+import dev.tepui.storage.pool.request.admission.Rejection;
 
 /**
  * Receives the table usage of requests, for metrics. Called from any thread, including those of the consensus engine,

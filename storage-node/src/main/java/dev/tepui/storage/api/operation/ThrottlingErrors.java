@@ -1,8 +1,8 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.scaling.Units;
-import dev.tepui.storage.pool.capacity.TableCapacity.Limit;
-import dev.tepui.storage.pool.capacity.TableCapacity.Throttled;
+import dev.tepui.storage.pool.request.capacity.TableCapacity.Limit;
+import dev.tepui.storage.pool.request.capacity.TableCapacity.Throttled;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ApiError.CancellationReason;
 import dev.tepui.storage.wire.error.ApiError.Type;

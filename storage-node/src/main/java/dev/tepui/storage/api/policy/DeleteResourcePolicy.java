@@ -5,7 +5,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.TableChange;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

@@ -9,7 +9,7 @@ import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableStream;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.shape.TableArn;

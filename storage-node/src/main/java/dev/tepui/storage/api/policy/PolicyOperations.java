@@ -1,9 +1,9 @@
 package dev.tepui.storage.api.policy;
 
 import dev.tepui.storage.api.operation.Operation;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.request.placement.PoolTime;
 import java.util.Map;
 import java.util.Set;
 

@@ -8,7 +8,7 @@ import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.identity.Caller;
-import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.error.ThrottlingReason;
@@ -16,8 +16,6 @@ import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +28,7 @@ public final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final int SHOWN_TARGET_MAX_CHARACTERS = 128;
 
-    private final Map<String, Operations.Entry> byTarget = new HashMap<>();
-    private final Map<String, Operations.Entry> byName = new HashMap<>();
+    private final Operations operations;
     private final BooleanSupplier deduplicatesRetries;
     private final TableUsageObserver usage;
     private final Admission admission;
@@ -40,20 +37,17 @@ public final class Dispatcher {
         this.admission = admission;
         this.deduplicatesRetries = operations::deduplicatesRetries;
         this.usage = usage;
-        for (Operations.Entry entry : operations.entries()) {
-            byTarget.put(entry.target(), entry);
-            byName.put(entry.name(), entry);
-        }
+        this.operations = operations;
     }
 
     /** The operation that an X-Amz-Target names, or null. */
     public Operations.Entry find(String target) {
-        return target == null ? null : byTarget.get(target);
+        return operations.find(target);
     }
 
     /** The operation with this name, which must exist. */
     public Operations.Entry named(String operation) {
-        return byName.get(operation);
+        return operations.named(operation);
     }
 
     /** Lets the operation deduplicate the retries of a request. {@code invocationOrNull} is from its headers. */
@@ -64,7 +58,9 @@ public final class Dispatcher {
     /** Parses a request. Throws if it violates its shape. */
     public Call read(Caller caller, Operations.Entry entry, byte[] body, RequestMemory memory) {
         Structure request = RequestReader.read(entry.shape(), body, body.length, memory.parsed());
-        return new Call(caller, request, body, memory, usage);
+        Call call = new Call(caller, request, body, memory, usage);
+        call.setOperation(entry.operation());
+        return call;
     }
 
     /** Creates the call for a request that was parsed earlier. */

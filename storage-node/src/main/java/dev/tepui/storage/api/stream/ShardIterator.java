@@ -15,8 +15,8 @@ import java.util.Base64;
  * @param issuedAtMillis when a node issued the iterator
  * @param target null unless the search for a timestamp is unfinished; it then continues at {@code after}
  */
-record ShardIterator(
-        StreamArn stream, int table, int group, Position after, long issuedAtMillis, TimestampSearch.Target target) {
+public record ShardIterator(
+        StreamArn stream, int table, int group, Position after, long issuedAtMillis, Target target) {
     /** How long an iterator is valid. Source: the API reference of GetShardIterator. */
     private static final long VALID_MILLIS = 15 * 60_000;
 
@@ -25,12 +25,20 @@ record ShardIterator(
     /** The format of an iterator with a target, from pool version 11. */
     private static final int WITH_TARGET = 2;
 
+    /**
+     * The goal of an unfinished search.
+     *
+     * @param millis the requested timestamp
+     * @param until the shard's last position when the client requested the iterator; no later record is skipped
+     */
+    public record Target(long millis, Position until) {}
+
     /** An iterator without a target. */
-    ShardIterator(StreamArn stream, int table, int group, Position after, long issuedAtMillis) {
+    public ShardIterator(StreamArn stream, int table, int group, Position after, long issuedAtMillis) {
         this(stream, table, group, after, issuedAtMillis, null);
     }
 
-    String text() {
+    public String text() {
         BinaryWriter out = new BinaryWriter(128)
                 .putByte(target == null ? VERSION : WITH_TARGET)
                 .putString(stream.table())
@@ -47,7 +55,7 @@ record ShardIterator(
     }
 
     /** Parses an iterator. Throws if it is malformed, or has expired at {@code nowMillis}. */
-    static ShardIterator parse(String text, long nowMillis) {
+    public static ShardIterator parse(String text, long nowMillis) {
         ShardIterator iterator = read(text);
         // Subtracts from the current time to avoid overflow, because a client can forge any number.
         if (iterator.issuedAtMillis < nowMillis - VALID_MILLIS) {
@@ -56,8 +64,21 @@ record ShardIterator(
         return iterator;
     }
 
+    /**
+     * The stream that an iterator reads, as the part of its ARN after {@code table/}; null if the iterator is
+     * malformed.
+     */
+    public static String streamOf(String shardIterator) {
+        try {
+            StreamArn stream = read(shardIterator).stream();
+            return stream.table() + "/stream/" + stream.label();
+        } catch (ApiError none) {
+            return null;
+        }
+    }
+
     /** Parses an iterator without checking its expiry. */
-    static ShardIterator read(String text) {
+    public static ShardIterator read(String text) {
         try {
             BinaryReader in = new BinaryReader(Base64.getUrlDecoder().decode(text));
             int version = in.getByte();
@@ -70,7 +91,7 @@ record ShardIterator(
                     in.getInt(),
                     readPosition(in),
                     in.getLong(),
-                    version == VERSION ? null : new TimestampSearch.Target(in.getLong(), readPosition(in)));
+                    version == VERSION ? null : new Target(in.getLong(), readPosition(in)));
             in.expectEnd();
             return iterator;
         } catch (IllegalArgumentException garbage) {
@@ -87,12 +108,12 @@ record ShardIterator(
     }
 
     /** The iterator at a position of a search, or at its result if the target is null. */
-    ShardIterator searching(Position position, TimestampSearch.Target targetOrNull) {
+    public ShardIterator searching(Position position, Target targetOrNull) {
         return new ShardIterator(stream, table, group, position, issuedAtMillis, targetOrNull);
     }
 
     /** The iterator for the client's next read. */
-    ShardIterator movedTo(Position position, long nowMillis) {
+    public ShardIterator movedTo(Position position, long nowMillis) {
         return new ShardIterator(stream, table, group, position, nowMillis, target);
     }
 }

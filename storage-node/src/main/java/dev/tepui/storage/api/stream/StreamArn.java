@@ -9,10 +9,10 @@ import dev.tepui.storage.wire.error.ApiError;
  *
  * @param label see {@link dev.tepui.storage.model.table.TableStream}
  */
-record StreamArn(String table, String label) implements Comparable<StreamArn> {
+public record StreamArn(String table, String label) implements Comparable<StreamArn> {
 
     /** Parses an ARN of a request, and rejects a value that is not the ARN of a stream. */
-    static StreamArn of(AccountScope scope, String arn) {
+    public static StreamArn of(AccountScope scope, String arn) {
         String[] parts = arn.split(":", 6);
         String[] path = parts.length == 6 ? parts[5].split("/", -1) : new String[0];
         boolean valid = path.length == 4
@@ -34,12 +34,12 @@ record StreamArn(String table, String label) implements Comparable<StreamArn> {
     }
 
     /** The ARN in a region. */
-    String in(String region) {
+    public String in(String region) {
         return tableIn(region) + "/stream/" + label;
     }
 
     /** The ARN of the stream's table in a region. */
-    String tableIn(String region) {
+    public String tableIn(String region) {
         return ResourceArns.ofTable(region, table);
     }
 }

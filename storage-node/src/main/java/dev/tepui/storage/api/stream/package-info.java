@@ -1,2 +1,2 @@
-/** The DynamoDB Streams API, which exposes a table's per-group change logs as streams with shards. */
+/** The formats of stream ARNs and shard iterators, from which access control reads the stream of a request. */
 package dev.tepui.storage.api.stream;

@@ -4,7 +4,7 @@ import dev.tepui.storage.model.comparison.StateKey;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ComparisonCodec;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 
 /** A leader's request to a voter about the snapshot at a log index. docs/formats.md has the layouts. */
 sealed interface ComparisonMessage {

@@ -9,7 +9,7 @@ import dev.tepui.storage.model.comparison.ComparisonState;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.Comparator;

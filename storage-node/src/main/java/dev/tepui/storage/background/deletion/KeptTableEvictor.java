@@ -12,7 +12,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Progress;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

@@ -5,7 +5,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.DeletionStage;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;

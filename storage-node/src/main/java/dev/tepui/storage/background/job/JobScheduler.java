@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.job;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
@@ -8,8 +7,9 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.PoolTime;
+import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.TaskFailureLog;
@@ -106,11 +106,12 @@ public final class JobScheduler implements Worker {
     private long starts;
 
     /**
-     * Creates the scheduler; {@link #start} starts it. Jobs of a kind that is missing from {@code works} are ignored.
+     * Creates the scheduler; {@link #start} starts it. {@code works} may grow until then, and jobs of a kind that it
+     * lacks are ignored.
      */
     public JobScheduler(Parts parts, Map<Class<? extends Job.Work>, JobWork> works) {
         this.parts = parts;
-        this.works = Map.copyOf(works);
+        this.works = works;
         this.rounds = new PeriodicTask("jobs", PERIOD_MILLIS, parts.runner(), this::round);
     }
 

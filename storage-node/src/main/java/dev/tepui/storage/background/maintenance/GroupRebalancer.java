@@ -5,7 +5,7 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RebalancePlanner;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Worker;

@@ -2,7 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.store.Store;
-import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.request.protection.Disk;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;

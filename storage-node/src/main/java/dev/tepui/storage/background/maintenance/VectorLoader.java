@@ -2,7 +2,7 @@ package dev.tepui.storage.background.maintenance;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.pool.LocalVectors;
-import dev.tepui.storage.pool.admission.Work;
+import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Worker;

@@ -1,6 +1,6 @@
 package dev.tepui.storage.background.runner;
 
-import dev.tepui.storage.pool.admission.BackgroundBudget;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.Scheduler;
 import dev.tepui.storage.task.Stages;

@@ -1,8 +1,8 @@
 package dev.tepui.storage.background.runner;
 
-import dev.tepui.storage.pool.admission.Costs;
-import dev.tepui.storage.pool.admission.Work;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.admission.Costs;
+import dev.tepui.storage.pool.request.admission.Work;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayDeque;

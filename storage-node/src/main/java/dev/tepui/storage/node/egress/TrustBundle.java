@@ -1,6 +1,6 @@
 package dev.tepui.storage.node.egress;
 
-import dev.tepui.storage.node.tls.ReloadingTrustManager;
+import dev.tepui.storage.mounted.tls.ReloadingTrustManager;
 import dev.tepui.storage.wire.http.TrustManagers;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.tepui.storage.node.keys;
 
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.objectstore.ObjectStoreException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;

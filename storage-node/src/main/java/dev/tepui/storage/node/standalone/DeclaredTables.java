@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.standalone;
 
+import dev.tepui.storage.admin.TableDeclaration;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
@@ -9,8 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.node.NodeExtension;
-import dev.tepui.storage.node.admin.TableDeclaration;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.tepui.storage.node.standalone;
 
 import dev.tepui.storage.model.scaling.Units;
-import dev.tepui.storage.pool.capacity.TableCapacity;
+import dev.tepui.storage.pool.request.capacity.TableCapacity;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

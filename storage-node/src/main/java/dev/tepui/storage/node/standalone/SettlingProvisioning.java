@@ -6,7 +6,7 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

@@ -1,17 +1,17 @@
 package dev.tepui.storage.node.standalone;
 
 import dev.tepui.storage.api.Api;
-import dev.tepui.storage.background.sink.destination.Destination;
-import dev.tepui.storage.background.sink.destination.SendOutcome;
+import dev.tepui.storage.feature.sink.destination.Destination;
+import dev.tepui.storage.feature.sink.destination.SendOutcome;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeExtension;
-import dev.tepui.storage.pool.capacity.TableCapacities;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

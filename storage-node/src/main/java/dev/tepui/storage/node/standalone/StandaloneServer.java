@@ -1,11 +1,11 @@
 package dev.tepui.storage.node.standalone;
 
-import dev.tepui.storage.api.dax.DaxServer;
+import dev.tepui.storage.api.connection.ClientServer;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.node.Configuration;
 import dev.tepui.storage.node.Node;
 import dev.tepui.storage.node.NodeOpener;
-import dev.tepui.storage.pool.membership.DataDirectoryException;
+import dev.tepui.storage.pool.member.membership.DataDirectoryException;
 import dev.tepui.storage.wire.http.AllowedOrigins;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -119,7 +119,7 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** The DAX port, once started; empty if DAX is disabled. */
     public OptionalInt daxPort() {
-        DaxServer dax = extension.servers().accelerator();
+        ClientServer dax = extension.servers().accelerator();
         return dax == null ? OptionalInt.empty() : OptionalInt.of(dax.port());
     }
 

@@ -9,16 +9,17 @@ import dev.tepui.storage.api.access.Sessions;
 import dev.tepui.storage.api.access.SignatureAuthentication;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.http.ApiServer;
+import dev.tepui.storage.metrics.TableScopedMetrics;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.node.Features;
 import dev.tepui.storage.node.NodeExtension;
-import dev.tepui.storage.node.metrics.TableScopedMetrics;
-import dev.tepui.storage.pool.capacity.TableCapacities;
-import dev.tepui.storage.pool.catalogue.ReplicatedTables;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.placement.Groups;
 import io.prometheus.client.CollectorRegistry;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -52,18 +53,17 @@ final class WarmUpApi {
                 real.scheduler(),
                 real.provisioning(),
                 TableCapacities.UNLIMITED,
-                real.objectStores(),
                 real.link(),
                 access(secret),
                 new TableScopedMetrics(new CollectorRegistry(), System::currentTimeMillis).requests(),
                 new Api.Adaptation(UnaryOperator.identity(), tables(node, groups), groups, null));
         ApiServerConfig server =
                 ApiServerConfig.of(InetAddress.getLoopbackAddress().getHostAddress(), 0, 1);
-        return Api.handlers(
-                        Api.loadModel(),
+        return new Api(
+                        Features.apiModel(),
                         parts,
-                        new Api.Settings(server, null, null, TrainingRequests.REGION, false, Long.MAX_VALUE, 0))
-                .api();
+                        new Api.Settings(server, TrainingRequests.REGION, false, Long.MAX_VALUE))
+                .server();
     }
 
     private static Tables tables(NodeExtension.Host node, Groups groups) {

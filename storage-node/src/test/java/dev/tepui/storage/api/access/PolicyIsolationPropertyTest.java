@@ -3,7 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.RandomCases;
-import dev.tepui.storage.api.dax.RandomDaxClient;
+import dev.tepui.storage.feature.dax.server.RandomDaxClient;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.property.Seed;
 import io.vertx.core.json.JsonObject;

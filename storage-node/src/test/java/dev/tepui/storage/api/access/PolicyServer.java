@@ -8,7 +8,7 @@ import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.provisioning.AccessReviews;
+import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

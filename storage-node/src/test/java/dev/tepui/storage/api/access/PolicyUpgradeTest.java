@@ -18,7 +18,7 @@ import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.Verdict;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ResourcePolicies;
-import dev.tepui.storage.pool.placement.FakePoolTime;
+import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.wire.json.PolicyJson;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.provisioning.AccessReviews;
+import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.nio.file.Path;
 import java.util.List;

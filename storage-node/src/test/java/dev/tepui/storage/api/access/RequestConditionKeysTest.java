@@ -2,10 +2,10 @@ package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.model.policy.ConditionKey;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.node.Features;
 import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ class RequestConditionKeysTest {
                 .toList();
 
         // The plans of a bulk put are submitted by its job; see BulkPutFaultsTest.
-        assertThat(Api.operations().stream().filter(new RequiredPermissions("us-east-1")::hasPlans))
+        assertThat(Features.operationNames().stream().filter(new RequiredPermissions("us-east-1")::hasPlans))
                 .filteredOn(operation -> !operation.equals("StartBulkPutItems"))
                 .hasSize(15)
                 .isSubsetOf(examples);

@@ -2,15 +2,16 @@ package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.insights.InsightsOperations;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.api.operation.TestOperations;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
+import dev.tepui.storage.feature.partiql.PartiQlFeature;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
@@ -18,7 +19,8 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.admission.Admission;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -32,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Builds a ServiceAccount's requests for the table {@code orders}, as input for policy tests. */
 final class Requests {
-    static final ApiModel MODEL = Api.loadModel();
+    static final ApiModel MODEL = Features.apiModel();
     static final long NOW_MILLIS = 1_764_000_000_000L;
 
     private static final RequiredPermissions DEMANDS = new RequiredPermissions("us-east-1");
@@ -59,13 +61,9 @@ final class Requests {
 
     private static Dispatcher operations() {
         InMemoryPool pool = new InMemoryPool();
-        Dispatcher operations = new Dispatcher(
-                new Operations(
-                        MODEL,
-                        pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES),
-                        InsightsOperations.of(pool, pool, null)),
-                TableUsageObserver.NONE,
-                new Admission(new VirtualTime(), 1));
+        Operations all = TestOperations.of(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES));
+        all.add(InsightsOperations.of(pool, pool, null));
+        Dispatcher operations = new Dispatcher(all, TableUsageObserver.NONE, new Admission(new VirtualTime(), 1));
         operations
                 .named("CreateTable")
                 .operation()
@@ -82,12 +80,16 @@ final class Requests {
     static Call call(Principal principal, String operation, String json) {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         Structure request = RequestReader.read(MODEL.input(operation), body);
-        return new Call(
+        Call call = new Call(
                 new Caller(principal, "pool", "10.1.2.3", false),
                 request,
                 body,
                 ReadMemoryAllowance.UNLIMITED,
                 TableUsageObserver.NONE);
+        if (PartiQlFeature.NAMES.contains(operation)) {
+            call.setOperation(OPERATIONS.named(operation).operation());
+        }
+        return call;
     }
 
     /**

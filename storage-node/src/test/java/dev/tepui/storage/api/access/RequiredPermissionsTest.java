@@ -2,7 +2,7 @@ package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.Api;
+import dev.tepui.storage.node.Features;
 import dev.tepui.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class RequiredPermissionsTest {
         }
         assertThat(tested)
                 .as("operations of the API, each with a request in %s", FILE)
-                .containsAll(Api.operations());
+                .containsAll(Features.operationNames());
     }
 
     private List<RequiredPermission> of(String operation, String json) {

@@ -2,7 +2,7 @@ package dev.tepui.storage.api.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.dax.RandomDaxClient;
+import dev.tepui.storage.feature.dax.server.RandomDaxClient;
 import dev.tepui.storage.model.identity.AccessSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

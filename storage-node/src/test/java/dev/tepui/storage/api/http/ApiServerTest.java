@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.request.RequestObserver;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

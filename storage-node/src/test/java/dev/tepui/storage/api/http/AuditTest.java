@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tepui.storage.api.access.TestSigner;
-import dev.tepui.storage.api.backup.BackupOperations;
-import dev.tepui.storage.api.bulk.BulkOperations;
-import dev.tepui.storage.api.importexport.ImportExportOperations;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.feature.backup.api.BackupOperations;
+import dev.tepui.storage.feature.importexport.api.ImportExportOperations;
+import dev.tepui.storage.feature.importexport.api.BulkOperations;
+import dev.tepui.storage.feature.partiql.PartiQlFeature;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -171,6 +172,7 @@ class AuditTest {
     @Test
     void shouldLogRequestsThatLackEverything() {
         Set<String> operations = new TreeSet<>(Operations.NAMES);
+        operations.addAll(PartiQlFeature.NAMES);
         operations.addAll(BackupOperations.NAMES);
         operations.addAll(BulkOperations.NAMES);
         operations.addAll(ImportExportOperations.NAMES);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.connection.TlsPort;
 import dev.tepui.storage.certificates.TestCa;
-import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.URI;

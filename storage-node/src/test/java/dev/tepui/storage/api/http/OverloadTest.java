@@ -3,8 +3,8 @@ package dev.tepui.storage.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.admission.Gate;
+import dev.tepui.storage.pool.request.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Gate;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;

@@ -6,45 +6,47 @@ import static org.awaitility.Awaitility.await;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.RecentDenials;
-import dev.tepui.storage.api.backup.BackupOperations;
-import dev.tepui.storage.api.bulk.BulkOperations;
-import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.connection.ApiServerConfig;
-import dev.tepui.storage.api.dax.CatalogueAttributeLists;
-import dev.tepui.storage.api.dax.CatalogueKeySchemas;
-import dev.tepui.storage.api.dax.DaxServer;
-import dev.tepui.storage.api.dax.client.DaxEndpoints;
-import dev.tepui.storage.api.dax.method.NameResolver;
-import dev.tepui.storage.api.importexport.ImportExportOperations;
 import dev.tepui.storage.api.insights.InsightsOperations;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.api.operation.TestOperations;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.api.policy.PolicyOperations;
-import dev.tepui.storage.api.region.GlobalTableOperations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestBudget;
 import dev.tepui.storage.api.request.RequestMemory;
 import dev.tepui.storage.api.request.RequestObserver;
-import dev.tepui.storage.api.scaling.ScalingOperations;
-import dev.tepui.storage.api.stream.StreamOperations;
-import dev.tepui.storage.api.stream.StreamRetention;
+import dev.tepui.storage.feature.backup.api.BackupOperations;
+import dev.tepui.storage.feature.dax.cache.ResponseCache;
+import dev.tepui.storage.feature.dax.client.DaxEndpoints;
+import dev.tepui.storage.feature.dax.method.NameResolver;
+import dev.tepui.storage.feature.dax.server.CatalogueAttributeLists;
+import dev.tepui.storage.feature.dax.server.CatalogueKeySchemas;
+import dev.tepui.storage.feature.dax.server.DaxServer;
+import dev.tepui.storage.feature.importexport.api.ImportExportOperations;
+import dev.tepui.storage.feature.importexport.api.BulkOperations;
+import dev.tepui.storage.feature.region.api.GlobalTableOperations;
+import dev.tepui.storage.feature.scaling.ScalableTargets;
+import dev.tepui.storage.feature.scaling.ScalingOperations;
+import dev.tepui.storage.feature.stream.StreamOperations;
+import dev.tepui.storage.feature.stream.StreamRetention;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.admission.Demand;
-import dev.tepui.storage.pool.admission.Gate;
-import dev.tepui.storage.pool.admission.Rejection;
-import dev.tepui.storage.pool.admission.Ticket;
-import dev.tepui.storage.pool.catalogue.Backups;
-import dev.tepui.storage.pool.catalogue.ScalableTargets;
-import dev.tepui.storage.pool.insights.HotKeyCollector;
-import dev.tepui.storage.pool.placement.FakePoolTime;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.control.catalogue.Backups;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Demand;
+import dev.tepui.storage.pool.request.admission.Gate;
+import dev.tepui.storage.pool.request.admission.Rejection;
+import dev.tepui.storage.pool.request.admission.Ticket;
+import dev.tepui.storage.pool.request.insights.HotKeyCollector;
+import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.ManualTime;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -59,7 +61,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +69,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,18 +82,7 @@ public final class TestServer implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
     private static final String REGION = "us-east-1";
-    private static final ApiModel MODEL = ApiModel.load(Stream.of(
-                    Operations.NAMES,
-                    BackupOperations.NAMES,
-                    BulkOperations.NAMES,
-                    ImportExportOperations.NAMES,
-                    GlobalTableOperations.NAMES,
-                    InsightsOperations.NAMES,
-                    PolicyOperations.NAMES,
-                    ScalingOperations.NAMES,
-                    StreamOperations.NAMES)
-            .flatMap(Set::stream)
-            .collect(Collectors.toSet()));
+    private static final ApiModel MODEL = Features.apiModel();
 
     private static final MemberList MEMBERS = MemberList.parse("a/" + HOST, 8010);
 
@@ -225,7 +214,8 @@ public final class TestServer implements AutoCloseable {
                 REGION,
                 FakePoolTime.of(pool::nowMillis),
                 () -> new UUID(0, targetIds.incrementAndGet())));
-        Operations operations = new Operations(MODEL, environment, others);
+        Operations operations = TestOperations.of(MODEL, environment);
+        operations.add(others);
         RequestObserver observer = new Observer();
         Dispatcher dispatcher = new Dispatcher(operations, observer.usage(), admission);
         largeRequests = new RequestBudget(config.largeRequestsMaxBytes());

@@ -3,12 +3,12 @@ package dev.tepui.storage.api.insights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
+import dev.tepui.storage.metrics.HotKeyMetrics;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.node.metrics.HotKeyMetrics;
-import dev.tepui.storage.pool.capacity.TableCapacities;
-import dev.tepui.storage.pool.capacity.TableCapacity;
-import dev.tepui.storage.pool.insights.KeyCounters;
+import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.capacity.TableCapacity;
+import dev.tepui.storage.pool.request.insights.KeyCounters;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;

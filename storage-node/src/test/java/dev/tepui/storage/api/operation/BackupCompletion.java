@@ -10,7 +10,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.List;
 
 /**

@@ -8,20 +8,18 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
-import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -37,12 +35,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @IntegrationTest
 class BatchOperationsTest {
-    private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
+    private static final ApiModel MODEL = Features.apiModel();
 
     private final InMemoryPool pool = new InMemoryPool();
     private final FailingGroups groups = new FailingGroups();
     private final Operations operations =
-            new Operations(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES), Map.of());
+            TestOperations.of(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES));
 
     @BeforeEach
     void createTable() {
@@ -111,7 +109,7 @@ class BatchOperationsTest {
                 newest.keyCounters(),
                 newest.regions());
 
-        call(new Operations(MODEL, older, Map.of()), "BatchWriteItem", "{'RequestItems':{'items':[" + puts(25) + "]}}");
+        call(TestOperations.of(MODEL, older), "BatchWriteItem", "{'RequestItems':{'items':[" + puts(25) + "]}}");
 
         assertThat(groups.written).hasSize(25).allMatch(Command.PutItem.class::isInstance);
     }
@@ -277,13 +275,7 @@ class BatchOperationsTest {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         for (Operations.Entry entry : operations.entries()) {
             if (entry.name().equals(operation)) {
-                return entry.operation()
-                        .handle(new Call(
-                                Caller.ITSELF,
-                                RequestReader.read(entry.shape(), json),
-                                json,
-                                ReadMemoryAllowance.UNLIMITED,
-                                TableUsageObserver.NONE));
+                return entry.operation().handle(TestOperations.call(entry, json));
             }
         }
         throw new IllegalArgumentException(operation);

@@ -3,8 +3,8 @@ package dev.tepui.storage.api.operation;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionRequest;
-import dev.tepui.storage.pool.region.RegionContact;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.pool.control.region.RegionContact;
+import dev.tepui.storage.pool.control.region.RegionLink;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

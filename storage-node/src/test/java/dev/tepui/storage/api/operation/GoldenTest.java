@@ -2,16 +2,8 @@ package dev.tepui.storage.api.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.backup.BackupOperations;
-import dev.tepui.storage.api.bulk.BulkOperations;
 import dev.tepui.storage.api.http.TestServer;
-import dev.tepui.storage.api.importexport.ImportExportOperations;
-import dev.tepui.storage.api.insights.InsightsOperations;
-import dev.tepui.storage.api.operation.registry.Operations;
-import dev.tepui.storage.api.policy.PolicyOperations;
-import dev.tepui.storage.api.region.GlobalTableOperations;
-import dev.tepui.storage.api.scaling.ScalingOperations;
-import dev.tepui.storage.api.stream.StreamOperations;
+import dev.tepui.storage.node.Features;
 import dev.tepui.testing.GoldenFile;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
@@ -48,15 +40,7 @@ class GoldenTest {
             covered.add(file.getFileName().toString().replaceFirst("\\.txt$", ""));
         }
 
-        Set<String> all = new TreeSet<>(Operations.NAMES);
-        all.addAll(BackupOperations.NAMES);
-        all.addAll(BulkOperations.NAMES);
-        all.addAll(ImportExportOperations.NAMES);
-        all.addAll(GlobalTableOperations.NAMES);
-        all.addAll(InsightsOperations.NAMES);
-        all.addAll(PolicyOperations.NAMES);
-        all.addAll(ScalingOperations.NAMES);
-        all.addAll(StreamOperations.NAMES);
+        Set<String> all = new TreeSet<>(Features.operationNames());
         assertThat(covered).isEqualTo(all);
     }
 

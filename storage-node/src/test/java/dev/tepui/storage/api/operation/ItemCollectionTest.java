@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tepui.storage.api.operation.registry.Operations;
-import dev.tepui.storage.model.identity.Caller;
+import dev.tepui.storage.node.Features;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
-import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,11 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A table with a local secondary index, whose item collections are limited to two kilobytes. */
 class ItemCollectionTest {
-    private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
+    private static final ApiModel MODEL = Features.apiModel();
     private static final String BIG = "x".repeat(900);
 
     private final InMemoryPool pool = new InMemoryPool();
-    private final Operations operations = new Operations(MODEL, pool.environment(pool, 2_000), Map.of());
+    private final Operations operations = TestOperations.of(MODEL, pool.environment(pool, 2_000));
 
     @BeforeEach
     void createTable() {
@@ -84,12 +82,7 @@ class ItemCollectionTest {
         JsonText out = new JsonText();
         for (Operations.Entry entry : operations.entries()) {
             if (entry.name().equals(operation)) {
-                Call call = new Call(
-                        Caller.ITSELF,
-                        RequestReader.read(entry.shape(), json),
-                        json,
-                        ReadMemoryAllowance.UNLIMITED,
-                        TableUsageObserver.NONE);
+                Call call = TestOperations.call(entry, json);
                 entry.operation().handle(call).toCompletableFuture().join().write(out);
             }
         }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.feature.migration.session.MigrationSession;
+import dev.tepui.storage.feature.migration.session.MigrationWrite;
+import dev.tepui.storage.feature.migration.session.Migrations;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
@@ -12,7 +15,6 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
@@ -24,17 +26,14 @@ import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.catalogue.Backups;
-import dev.tepui.storage.pool.catalogue.ReplicatedTables;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.migration.MigrationSession;
-import dev.tepui.storage.pool.migration.MigrationWrite;
-import dev.tepui.storage.pool.migration.Migrations;
-import dev.tepui.storage.pool.placement.FakePoolTime;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.control.catalogue.Backups;
+import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
-import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -53,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What clients see of a table that is the target of a live migration. */
 class MigratingTableTest {
 
-    private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
+    private static final ApiModel MODEL = Features.apiModel();
 
     private static final String CREATE = "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',"
             + "'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}],"
@@ -63,7 +62,7 @@ class MigratingTableTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final Operations operations =
-            new Operations(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES), Map.of());
+            TestOperations.of(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES));
     private final Tables tables = new ReplicatedTables(
             pool,
             () -> CompletableFuture.completedFuture(0L),
@@ -195,12 +194,7 @@ class MigratingTableTest {
                 .filter(candidate -> candidate.name().equals(operation))
                 .findFirst()
                 .orElseThrow();
-        Call call = new Call(
-                Caller.ITSELF,
-                RequestReader.read(entry.shape(), json),
-                json,
-                ReadMemoryAllowance.UNLIMITED,
-                TableUsageObserver.NONE);
+        Call call = TestOperations.call(entry, json);
         JsonText out = new JsonText();
         try {
             done(entry.operation().handle(call)).write(out);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.Independent;
 import dev.tepui.storage.RandomCases;
 import dev.tepui.storage.api.http.TestServer;
-import dev.tepui.storage.api.partiql.PartiQlRendering;
+import dev.tepui.storage.feature.partiql.compiler.PartiQlRendering;
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.ConditionEvaluator;
 import dev.tepui.storage.model.expression.ExpressionRules;

@@ -7,24 +7,22 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.protection.ProtectedGroups;
-import dev.tepui.storage.pool.protection.StorageQuotas;
-import dev.tepui.storage.pool.protection.TenantSizes;
-import dev.tepui.storage.pool.protection.VectorWrites;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.pool.request.protection.ProtectedGroups;
+import dev.tepui.storage.pool.request.protection.StorageQuotas;
+import dev.tepui.storage.pool.request.protection.TenantSizes;
+import dev.tepui.storage.pool.request.protection.VectorWrites;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
-import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -39,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 @IntegrationTest
 class StorageFullTest {
-    private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
+    private static final ApiModel MODEL = Features.apiModel();
     private static final String REJECTION =
             "The storage of the table is almost full; nothing was changed. Items can be read and deleted";
 
@@ -56,7 +54,7 @@ class StorageFullTest {
             new StorageQuotas(
                     pool::current, table -> Account.OWNER, new TenantSizes(pool::current, pool, pool::nowMillis)));
     private final Operations operations =
-            new Operations(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES), Map.of());
+            TestOperations.of(MODEL, pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES));
 
     @BeforeEach
     void createTable() {
@@ -223,12 +221,7 @@ class StorageFullTest {
                 .filter(candidate -> candidate.name().equals(operation))
                 .findFirst()
                 .orElseThrow();
-        Call call = new Call(
-                Caller.ITSELF,
-                RequestReader.read(entry.shape(), json),
-                json,
-                ReadMemoryAllowance.UNLIMITED,
-                TableUsageObserver.NONE);
+        Call call = TestOperations.call(entry, json);
         JsonText out = new JsonText();
         try {
             entry.operation().handle(call).toCompletableFuture().join().write(out);

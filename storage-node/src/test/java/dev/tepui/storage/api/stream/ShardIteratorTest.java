@@ -41,7 +41,7 @@ class ShardIteratorTest {
     void shouldNameTheStreamRegardlessOfTheIssueTime() {
         for (long time : new long[] {Long.MIN_VALUE, Long.MIN_VALUE + 1, -1, 0, Long.MAX_VALUE}) {
             String text = ITERATOR.movedTo(ITERATOR.after(), time).text();
-            assertThat(StreamOperations.streamOf(text)).isEqualTo("orders/stream/2025-11-24T16:00:00.125");
+            assertThat(ShardIterator.streamOf(text)).isEqualTo("orders/stream/2025-11-24T16:00:00.125");
             if (time <= 0) {
                 assertThatThrownBy(() -> ShardIterator.parse(text, ITERATOR.issuedAtMillis()))
                         .hasMessageStartingWith("Iterator expired");

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.placement.FakePoolTime;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.pool.request.placement.FakePoolTime;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;

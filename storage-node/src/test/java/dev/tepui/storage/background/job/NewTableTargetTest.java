@@ -13,7 +13,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
 import java.util.HashMap;
 import java.util.List;

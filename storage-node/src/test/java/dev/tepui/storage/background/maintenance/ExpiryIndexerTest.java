@@ -27,7 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.math.BigDecimal;

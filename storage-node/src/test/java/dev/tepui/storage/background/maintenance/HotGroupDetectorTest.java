@@ -9,7 +9,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.placement.Placements;
+import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.FakeGroup;
 import dev.tepui.storage.simulation.Faults;

@@ -9,7 +9,7 @@ import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.model.pool.RebalancePlanner;
-import dev.tepui.storage.pool.protection.Disk;
+import dev.tepui.storage.pool.request.protection.Disk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

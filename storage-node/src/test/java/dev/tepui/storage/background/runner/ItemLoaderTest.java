@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.model.command.ItemKey;
-import dev.tepui.storage.pool.admission.Admission;
-import dev.tepui.storage.pool.admission.Demand;
-import dev.tepui.storage.pool.admission.Gate;
-import dev.tepui.storage.pool.admission.Work;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.admission.Admission;
+import dev.tepui.storage.pool.request.admission.Demand;
+import dev.tepui.storage.pool.request.admission.Gate;
+import dev.tepui.storage.pool.request.admission.Work;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
 import java.util.ArrayList;
 import java.util.Collections;

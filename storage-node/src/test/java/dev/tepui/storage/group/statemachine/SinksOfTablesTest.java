@@ -12,7 +12,7 @@ import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
-import dev.tepui.storage.pool.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;

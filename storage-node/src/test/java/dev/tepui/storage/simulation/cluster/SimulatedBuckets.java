@@ -1,10 +1,10 @@
 package dev.tepui.storage.simulation.cluster;
 
-import dev.tepui.storage.archive.objectstore.ObjectStore;
-import dev.tepui.storage.archive.objectstore.ObjectStoreException;
-import dev.tepui.storage.archive.objectstore.ObjectStores;
-import dev.tepui.storage.archive.objectstore.memory.LockedStore;
-import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.objectstore.ObjectStore;
+import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.memory.LockedStore;
+import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.tepui.storage.simulation.cluster;
 
-import dev.tepui.storage.archive.file.MemoryScratch;
-import dev.tepui.storage.archive.file.ScratchSpace;
+import dev.tepui.storage.feature.backup.file.MemoryScratch;
+import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.DiskHealth;
 import dev.tepui.storage.group.consensus.LatencyHistogram;
@@ -10,11 +10,11 @@ import dev.tepui.storage.group.encryption.EncryptedFiles;
 import dev.tepui.storage.group.scrub.VerifiableFiles;
 import dev.tepui.storage.group.store.Compactions;
 import dev.tepui.storage.group.store.WriteStalls;
+import dev.tepui.storage.metrics.WritePathMetrics;
 import dev.tepui.storage.node.Engines;
-import dev.tepui.storage.node.metrics.WritePathMetrics;
 import dev.tepui.storage.pool.LocalVectors;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Map;

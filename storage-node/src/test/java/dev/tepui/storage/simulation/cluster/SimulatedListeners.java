@@ -1,10 +1,11 @@
 package dev.tepui.storage.simulation.cluster;
 
+import dev.tepui.storage.admin.AdminCall;
+import dev.tepui.storage.admin.AdminResponse;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.Authentication;
 import dev.tepui.storage.api.access.TestSigner;
 import dev.tepui.storage.api.access.signature.RequestHead;
-import dev.tepui.storage.api.cache.ResponseCache;
 import dev.tepui.storage.api.http.ApiServer;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Invocation;
@@ -14,14 +15,13 @@ import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.api.request.RequestMemory;
+import dev.tepui.storage.feature.dax.cache.ResponseCache;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.node.Endpoints;
 import dev.tepui.storage.node.Listeners;
-import dev.tepui.storage.node.admin.AdminCall;
-import dev.tepui.storage.node.admin.AdminResponse;
-import dev.tepui.storage.pool.admission.Ticket;
+import dev.tepui.storage.pool.request.admission.Ticket;
 import dev.tepui.storage.task.Timeline;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
@@ -48,7 +48,7 @@ final class SimulatedListeners implements Listeners {
     /** {@code onHit} is null for a request that bypasses the cache. */
     CompletionStage<Response> call(
             String operation, String json, Invocation invocation, TestSigner signerOrNull, Runnable onHit) {
-        ApiServer.Parts api = endpoints.api().api();
+        ApiServer.Parts api = endpoints.api();
         Operations.Entry entry = api.dispatcher().named(operation);
         Caller peer = new Caller(Principal.Anonymous.INSTANCE, "pool", null, false);
         RequestHead head = new RequestHead("POST", "/").add("host", "pool");
@@ -87,7 +87,7 @@ final class SimulatedListeners implements Listeners {
 
     /** Takes the steps of the DAX server, with JSON as the protocol. */
     private CompletionStage<byte[]> executeWithCache(Operations.Entry entry, Call call, Runnable onHit) {
-        ResponseCache cache = endpoints.api().cache().orElseThrow();
+        ResponseCache cache = endpoints.features().dax().cache();
         Bytes request = cache.caches(entry.name()) ? new Bytes(call.body()) : null;
         ResponseCache.Hit hit = request == null ? null : cache.find(call.account(), entry.name(), request);
         if (hit != null) {

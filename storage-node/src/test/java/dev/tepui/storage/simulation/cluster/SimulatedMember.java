@@ -113,7 +113,8 @@ public final class SimulatedMember {
     /** Connects instances of the function to this member, if it is deployed. */
     void startFunction() {
         if (world.receiver.functionSecret != null && ports() != null) {
-            world.receiver.startInstances(process, ports().endpoints().functions());
+            world.receiver.startInstances(
+                    process, ports().endpoints().features().functions());
         }
     }
 

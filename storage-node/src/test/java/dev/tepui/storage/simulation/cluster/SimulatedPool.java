@@ -7,7 +7,7 @@ import dev.tepui.admin.TenantEntry;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.catalogue.UpgradeGate;
+import dev.tepui.storage.pool.control.catalogue.UpgradeGate;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,12 +1,12 @@
 package dev.tepui.storage.simulation.cluster;
 
-import dev.tepui.storage.background.region.RegionWork;
+import dev.tepui.storage.feature.region.replication.RegionWork;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionRequest;
-import dev.tepui.storage.pool.region.RegionContact;
-import dev.tepui.storage.pool.region.RegionLink;
+import dev.tepui.storage.pool.control.region.RegionContact;
+import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
@@ -77,7 +77,7 @@ final class SimulatedRegionLink implements RegionLink {
                         peer == null ? null : peer.process(),
                         TIMEOUT_MILLIS,
                         () -> CompletableFuture.completedFuture(
-                                        ports.endpoints().regions())
+                                        ports.endpoints().features().regions())
                                 .thenCompose(request))
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(new UnreachableException(failure.getMessage())));

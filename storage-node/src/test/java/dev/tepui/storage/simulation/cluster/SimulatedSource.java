@@ -1,9 +1,9 @@
 package dev.tepui.storage.simulation.cluster;
 
-import dev.tepui.storage.background.migration.source.SourceChange;
-import dev.tepui.storage.background.migration.source.SourceException;
-import dev.tepui.storage.background.migration.source.SourceTable;
-import dev.tepui.storage.background.migration.source.StreamFollower;
+import dev.tepui.storage.feature.migration.source.SourceChange;
+import dev.tepui.storage.feature.migration.source.SourceException;
+import dev.tepui.storage.feature.migration.source.SourceTable;
+import dev.tepui.storage.feature.migration.source.StreamFollower;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;

@@ -2,8 +2,8 @@ package dev.tepui.storage.simulation.cluster;
 
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.memory.MemoryStore;
-import dev.tepui.storage.pool.protection.Disk;
-import dev.tepui.storage.pool.protection.ResourcePressure;
+import dev.tepui.storage.pool.request.protection.Disk;
+import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

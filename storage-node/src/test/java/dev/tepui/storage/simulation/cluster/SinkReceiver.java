@@ -1,10 +1,10 @@
 package dev.tepui.storage.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.background.sink.Post;
-import dev.tepui.storage.background.sink.Poster;
-import dev.tepui.storage.background.sink.lambda.FunctionRuntime;
-import dev.tepui.storage.background.sink.lambda.RuntimeApiServer;
+import dev.tepui.storage.feature.sink.consumer.Post;
+import dev.tepui.storage.feature.sink.consumer.Poster;
+import dev.tepui.storage.feature.sink.lambda.FunctionRuntime;
+import dev.tepui.storage.feature.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Links;

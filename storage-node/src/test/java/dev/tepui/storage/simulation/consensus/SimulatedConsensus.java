@@ -9,7 +9,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.StoppedLog;
 import dev.tepui.storage.group.store.CopySpace;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.task.OperationalException;
 import java.nio.ByteBuffer;

@@ -6,7 +6,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.store.CopySpace;
 import dev.tepui.storage.group.store.DamageException;
-import dev.tepui.storage.pool.membership.Readiness;
+import dev.tepui.storage.pool.member.membership.Readiness;
 import dev.tepui.storage.simulation.kernel.SimulatedProcess;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.io.File;

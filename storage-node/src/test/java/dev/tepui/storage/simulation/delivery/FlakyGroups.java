@@ -9,7 +9,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.tepui.storage.simulation.run;
 
-import dev.tepui.storage.pool.damage.Incident;
+import dev.tepui.storage.pool.integrity.damage.Incident;
 import dev.tepui.storage.simulation.cluster.PoolIntegrity;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;

@@ -4,7 +4,7 @@ import static dev.tepui.storage.simulation.scenario.ProtectedTable.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.archive.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.scenario.ProtectedTable.Kind;
 import dev.tepui.testing.IntegrationTest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
 import dev.tepui.storage.simulation.cluster.World;

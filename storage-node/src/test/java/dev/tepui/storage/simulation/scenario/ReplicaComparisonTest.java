@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.storage.model.comparison.ComparisonState;
 import dev.tepui.storage.model.encoding.BinaryReader;
-import dev.tepui.storage.pool.message.MessageKind;
+import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.simulation.cluster.PoolIntegrity;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;

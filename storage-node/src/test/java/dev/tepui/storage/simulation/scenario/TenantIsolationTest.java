@@ -2,7 +2,7 @@ package dev.tepui.storage.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.Api;
+import dev.tepui.storage.node.Features;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedAccount;
@@ -42,7 +42,7 @@ class TenantIsolationTest {
     void shouldCoverEveryOperationAndRoute() {
         List<String> covered = requests.stream().map(Request::operation).toList();
 
-        assertThat(covered).containsAll(Api.operations());
+        assertThat(covered).containsAll(Features.operationNames());
         Scripts.run(
                 directory,
                 SETUP,

@@ -2,7 +2,7 @@ package dev.tepui.storage.wire.shape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.api.Api;
+import dev.tepui.storage.node.Features;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 @IntegrationTest
 class SdkModelTest {
     private static final Path RESOURCES = Path.of("src/test/resources");
-    private static final Set<String> OPERATIONS = Api.operations();
-    private static final ApiModel MODEL = Api.loadModel();
+    private static final Set<String> OPERATIONS = Features.operationNames();
+    private static final ApiModel MODEL = Features.apiModel();
     private static final RequestCoverage COVERAGE = new RequestCoverage();
 
     private enum Problem {

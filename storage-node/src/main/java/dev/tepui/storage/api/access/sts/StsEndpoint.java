@@ -11,7 +11,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.provisioning.TokenReviews;
+import dev.tepui.storage.pool.control.provisioning.TokenReviews;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletionException;

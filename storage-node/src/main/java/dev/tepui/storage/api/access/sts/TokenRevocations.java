@@ -1,7 +1,7 @@
 package dev.tepui.storage.api.access.sts;
 
 import dev.tepui.storage.api.access.signature.Signatures;
-import dev.tepui.storage.pool.provisioning.TokenReviews;
+import dev.tepui.storage.pool.control.provisioning.TokenReviews;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;

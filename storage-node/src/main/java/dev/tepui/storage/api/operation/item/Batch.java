@@ -1,6 +1,6 @@
 package dev.tepui.storage.api.operation.item;
 
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.ArrayList;

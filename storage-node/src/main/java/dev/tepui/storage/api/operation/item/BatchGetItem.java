@@ -19,7 +19,7 @@ import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;

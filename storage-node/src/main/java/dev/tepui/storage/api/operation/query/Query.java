@@ -18,7 +18,7 @@ import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.expression.Substitutions;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;

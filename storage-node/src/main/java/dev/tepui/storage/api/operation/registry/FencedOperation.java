@@ -4,7 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 

@@ -13,9 +13,6 @@ import dev.tepui.storage.api.operation.item.UpdateItem;
 import dev.tepui.storage.api.operation.query.Query;
 import dev.tepui.storage.api.operation.query.Scan;
 import dev.tepui.storage.api.operation.search.SearchVectors;
-import dev.tepui.storage.api.operation.statement.BatchExecuteStatement;
-import dev.tepui.storage.api.operation.statement.ExecuteStatement;
-import dev.tepui.storage.api.operation.statement.ExecuteTransaction;
 import dev.tepui.storage.api.operation.table.CreateTable;
 import dev.tepui.storage.api.operation.table.DeleteTable;
 import dev.tepui.storage.api.operation.table.DescribeEndpoints;
@@ -38,28 +35,31 @@ import dev.tepui.storage.api.operation.transaction.TransactWriteItems;
 import dev.tepui.storage.api.operation.transaction.TransactWriter;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.capacity.TableCapacities;
-import dev.tepui.storage.pool.catalogue.FinalReplicationStep;
-import dev.tepui.storage.pool.catalogue.Tables;
-import dev.tepui.storage.pool.insights.KeyCounters;
-import dev.tepui.storage.pool.placement.Groups;
-import dev.tepui.storage.pool.placement.PoolTime;
-import dev.tepui.storage.pool.provisioning.Provisioning;
-import dev.tepui.storage.pool.region.RegionLink;
-import dev.tepui.storage.pool.transaction.ConflictRetries;
-import dev.tepui.storage.pool.transaction.Transactions;
+import dev.tepui.storage.pool.control.catalogue.FinalReplicationStep;
+import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.insights.KeyCounters;
+import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.pool.request.transaction.ConflictRetries;
+import dev.tepui.storage.pool.request.transaction.Transactions;
 import dev.tepui.storage.task.Timing;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Shape;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The registry of all operations of this version by name, each with its request shape. Thread-safe. */
+/**
+ * The registry of operations, each with its request shape. It has those of the core, and features add theirs before a
+ * server starts. It is thread-safe from then on.
+ */
 public final class Operations {
-    /** The operations' names, to be passed to {@link ApiModel#load}. */
+    /** The names of the core's operations, to be passed to {@link ApiModel#load}. */
     public static final Set<String> NAMES = Set.of(
-            "BatchExecuteStatement",
             "BatchGetItem",
             "BatchWriteItem",
             "CreateTable",
@@ -72,8 +72,6 @@ public final class Operations {
             "DescribeTimeToLive",
             "DisableKinesisStreamingDestination",
             "EnableKinesisStreamingDestination",
-            "ExecuteStatement",
-            "ExecuteTransaction",
             "GetItem",
             "ListTables",
             "ListTagsOfResource",
@@ -124,17 +122,24 @@ public final class Operations {
      */
     public record Entry(String name, String target, Shape shape, Operation operation, String region) {}
 
-    private final PoolVersion poolVersion;
+    private final ApiModel model;
+    private final Environment environment;
     private final TableLookup lookup;
-    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final ItemWriter writer;
+    private final TransactReader transactReader;
+    private final TransactWriter transactWriter;
+    private final Map<String, Entry> byName = new LinkedHashMap<>();
+    private final Map<String, Entry> byTarget = new HashMap<>();
 
     /**
-     * Registers the core DynamoDB operations and the given others.
+     * Registers the core's operations.
      *
-     * @param model must have been loaded with {@link #NAMES} and the names of the others
+     * @param model must have been loaded with {@link #NAMES} and the names of all operations that will be added
      */
-    public Operations(ApiModel model, Environment environment, Map<String, Operation> others) {
-        poolVersion = environment.poolVersion();
+    public Operations(ApiModel model, Environment environment) {
+        this.model = model;
+        this.environment = environment;
+        PoolVersion poolVersion = environment.poolVersion();
         TableDescription description =
                 new TableDescription(environment.poolTime()::timestampMillis, environment.encryption());
         lookup = new TableLookup(
@@ -144,9 +149,9 @@ public final class Operations {
                 table -> new CapacityAdmission(
                         environment.capacities().of(table), table, description.arn(table), environment.keyCounters()));
         Groups groups = environment.groups();
-        ItemWriter writer = new ItemWriter(lookup, groups, environment.conflicts());
-        TransactReader transactReader = new TransactReader(lookup, groups, environment.transactions());
-        TransactWriter transactWriter = new TransactWriter(lookup, groups, environment.transactions());
+        writer = new ItemWriter(lookup, groups, environment.conflicts());
+        transactReader = new TransactReader(lookup, groups, environment.transactions());
+        transactWriter = new TransactWriter(lookup, groups, environment.transactions());
         Provisioning provisioning = environment.provisioning();
         ReplicaUpdater replicas = new ReplicaUpdater(new ReplicaUpdater.Parts(
                 environment.encryption(),
@@ -160,7 +165,6 @@ public final class Operations {
                         environment.poolTime()::timestampMillis,
                         environment.regions().timer())));
         Map<String, Operation> operations = new LinkedHashMap<>();
-        operations.put("BatchExecuteStatement", new BatchExecuteStatement(lookup, groups, writer));
         operations.put("BatchGetItem", new BatchGetItem(lookup, groups));
         operations.put("BatchWriteItem", new BatchWriteItem(lookup, writer, poolVersion));
         operations.put("CreateTable", new CreateTable(provisioning, description, poolVersion));
@@ -172,8 +176,6 @@ public final class Operations {
                 new DescribeLimits(() -> environment.tables().current().quotas()));
         operations.put("DescribeTable", new DescribeTable(lookup, groups, description));
         operations.put("DescribeTimeToLive", new DescribeTimeToLive(lookup));
-        operations.put("ExecuteStatement", new ExecuteStatement(lookup, groups, writer));
-        operations.put("ExecuteTransaction", new ExecuteTransaction(transactReader, transactWriter));
         operations.put("GetItem", new GetItem(model.input("GetItem"), lookup, groups));
         operations.put("ListTables", new ListTables(environment.tables()));
         operations.put("ListTagsOfResource", new ListTagsOfResource(lookup));
@@ -189,21 +191,58 @@ public final class Operations {
         operations.put("UpdateTable", new UpdateTable(lookup, groups, provisioning, description, replicas));
         operations.put("UpdateTimeToLive", new UpdateTimeToLive(lookup, provisioning));
         operations.putAll(new KinesisDestinations(lookup).operations());
-        operations.putAll(others);
-        operations.replaceAll((name, operation) -> FencedOperation.isNeededFor(name)
-                ? new FencedOperation(operation, environment.tables(), poolVersion)
-                : operation);
-        register(model, operations, environment.encryption().region());
+        add(operations);
     }
 
-    private void register(ApiModel model, Map<String, Operation> operations, String region) {
-        operations.forEach((name, operation) ->
-                entries.put(name, new Entry(name, model.target(name), model.input(name), operation, region)));
+    /** Registers operations by their names. */
+    public void add(Map<String, Operation> operations) {
+        operations.forEach((name, operation) -> {
+            Entry entry = new Entry(
+                    name,
+                    model.target(name),
+                    model.input(name),
+                    FencedOperation.isNeededFor(name)
+                            ? new FencedOperation(operation, environment.tables(), environment.poolVersion())
+                            : operation,
+                    environment.encryption().region());
+            byName.put(name, entry);
+            byTarget.put(entry.target(), entry);
+        });
+    }
+
+    /** The operation with this name, or null. */
+    public Entry named(String name) {
+        return byName.get(name);
+    }
+
+    /** The operation that an X-Amz-Target names, or null. */
+    public Entry find(String target) {
+        return byTarget.get(target);
+    }
+
+    public ApiModel model() {
+        return model;
+    }
+
+    public Environment environment() {
+        return environment;
+    }
+
+    public ItemWriter writer() {
+        return writer;
+    }
+
+    public TransactReader transactReader() {
+        return transactReader;
+    }
+
+    public TransactWriter transactWriter() {
+        return transactWriter;
     }
 
     /** Whether the pool can deduplicate client retries, which requires all members to support the command for it. */
     public boolean deduplicatesRetries() {
-        return poolVersion.supports(PoolFeature.RETRY_DEDUPLICATION);
+        return environment.poolVersion().supports(PoolFeature.RETRY_DEDUPLICATION);
     }
 
     /** The lookup that the operations use. */
@@ -213,6 +252,6 @@ public final class Operations {
 
     /** All operations. */
     public Iterable<Entry> entries() {
-        return entries.values();
+        return byName.values();
     }
 }

@@ -15,7 +15,7 @@ import dev.tepui.storage.model.expression.Substitutions;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.VectorKey;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;

@@ -15,7 +15,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.SortCondition;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.IndexSchema;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.ArrayList;
 import java.util.List;

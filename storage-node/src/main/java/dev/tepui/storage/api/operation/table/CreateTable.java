@@ -9,7 +9,7 @@ import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.WarmThroughputRules;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.PolicyJson;

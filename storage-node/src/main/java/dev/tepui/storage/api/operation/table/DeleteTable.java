@@ -5,7 +5,7 @@ import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.VectorIndex;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.concurrent.CompletionStage;
 

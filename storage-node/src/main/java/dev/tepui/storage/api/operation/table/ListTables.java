@@ -3,7 +3,7 @@ package dev.tepui.storage.api.operation.table;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.pool.catalogue.Tables;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

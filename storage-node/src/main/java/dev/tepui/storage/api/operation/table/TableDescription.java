@@ -15,7 +15,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.model.table.VectorIndex;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.GlobalIndexesJson;
 import dev.tepui.storage.wire.json.JsonOutput;

@@ -4,7 +4,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableChange;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TagsJson;
 import java.util.List;

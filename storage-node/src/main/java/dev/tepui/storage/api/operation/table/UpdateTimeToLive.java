@@ -6,7 +6,7 @@ import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TimeToLive;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
-import dev.tepui.storage.pool.provisioning.Provisioning;
+import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TimeToLiveJson;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.operation.TableLookup;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.capacity.TableCapacity;
+import dev.tepui.storage.pool.request.capacity.TableCapacity;
 import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;

@@ -3,12 +3,12 @@ package dev.tepui.storage.api.operation.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
+import dev.tepui.storage.node.Features;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.testing.IntegrationTest;
 import java.net.http.HttpRequest;
@@ -153,7 +153,7 @@ class LateAttemptsTest {
     /** A new operation fails this test until it is fenced, or known to need no fence. */
     @Test
     void shouldFenceAllOperationsButReadsAndThoseOnItems() {
-        assertThat(Api.operations().stream().filter(name -> !FencedOperation.isNeededFor(name)))
+        assertThat(Features.operationNames().stream().filter(name -> !FencedOperation.isNeededFor(name)))
                 .allMatch(name -> name.matches(
                         "(.*\\.)?((Describe|List|Get|Batch|Transact|Execute).*|.*Item|Query|Scan|SearchVectors)"));
         assertThat(List.of("PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem", "DescribeImport"))

@@ -8,6 +8,7 @@ import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.api.operation.TableUsageObserver;
+import dev.tepui.storage.api.operation.TestOperations;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
@@ -19,9 +20,10 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.TableIndex;
-import dev.tepui.storage.pool.capacity.FixedCapacities;
-import dev.tepui.storage.pool.capacity.TableCapacity.Limit;
-import dev.tepui.storage.pool.placement.Groups;
+import dev.tepui.storage.node.Features;
+import dev.tepui.storage.pool.request.capacity.FixedCapacities;
+import dev.tepui.storage.pool.request.capacity.TableCapacity.Limit;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonText;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -32,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 @IntegrationTest
 class SearchVectorsTest {
-    private static final ApiModel MODEL = ApiModel.load(Operations.NAMES);
+    private static final ApiModel MODEL = Features.apiModel();
     private static final int BATCH = 25;
     private static final int ITEMS = 4 * BATCH;
     private static final int DIMENSIONS = 4;
@@ -64,7 +65,7 @@ class SearchVectorsTest {
     private int asked;
     private boolean fits = true;
     private final Operations operations =
-            new Operations(MODEL, pool.environment(new Members(), ItemSize.COLLECTION_MAX_BYTES), Map.of());
+            TestOperations.of(MODEL, pool.environment(new Members(), ItemSize.COLLECTION_MAX_BYTES));
 
     /** Wraps the pool's groups to count searches and to simulate exhausted vector memory. */
     private final class Members implements Groups {

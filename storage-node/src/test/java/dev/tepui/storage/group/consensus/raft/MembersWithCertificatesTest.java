@@ -9,7 +9,7 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.raft.transport.MemberConnections;
 import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.node.tls.NodeTls;
+import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.io.InputStream;

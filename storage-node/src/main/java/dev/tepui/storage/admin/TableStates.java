@@ -1,0 +1,285 @@
+package dev.tepui.storage.admin;
+
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.IndexState;
+import dev.tepui.storage.background.delivery.Backlog;
+import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.changelog.Capture;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.model.identity.ResourceArns;
+import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.table.Consumers;
+import dev.tepui.storage.model.table.IndexDefinition;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
+import dev.tepui.storage.model.table.TableIndex;
+import dev.tepui.storage.model.table.TableStream;
+import dev.tepui.storage.model.table.VectorIndex;
+import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.control.catalogue.FinalReplicationStep;
+import dev.tepui.storage.pool.control.region.ReplicaErrors;
+import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.pool.request.protection.TenantSizes;
+import dev.tepui.storage.task.Batches;
+import dev.tepui.storage.task.Timing;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Builds the table states of the admin API by adding data from the groups, such as statistics and backlogs, to the
+ * catalogue's records. Groups that do not respond are ignored. Methods never block, and their stages never fail.
+ */
+public final class TableStates {
+    /** Each table takes several reads of every group, which would otherwise fill the queues that clients need. */
+    private static final int TABLES_AT_ONCE = 16;
+
+    /** A higher value would suggest completion. */
+    private static final int PERCENT_MAX = 99;
+
+    /** Well below the five seconds that the operator waits for a response. */
+    private static final long LAST_CHANGES_MILLIS = 2_000;
+
+    /**
+     * The dependencies.
+     *
+     * @param catalogue the catalogue as known to this node
+     * @param isVectorMemoryLow whether any member is low on vector memory, which pauses new vector indexes
+     */
+    public record Parts(
+            Groups groups,
+            String region,
+            PoolTime poolTime,
+            Supplier<Catalogue> catalogue,
+            BooleanSupplier isVectorMemoryLow,
+            Timing timer) {}
+
+    /** The part of a table's state that one feature reports. */
+    public interface Section {
+        /** Does not block, and the stage never fails. {@code now} is the pool's time, if it is known. */
+        CompletionStage<?> addTo(FeatureStates states, Table table, Catalogue catalogue, OptionalLong now);
+    }
+
+    private final List<Section> sections = new ArrayList<>();
+    private final Parts parts;
+    private final Groups groups;
+    private final TenantSizes sizes;
+
+    public TableStates(Parts parts) {
+        this.parts = parts;
+        this.groups = parts.groups();
+        this.sizes = new TenantSizes(
+                parts.catalogue(), groups, () -> parts.poolTime().timestampMillis());
+    }
+
+    /** Appends a section, before the admin port opens. */
+    public void add(Section section) {
+        sections.add(section);
+    }
+
+    /** The states in the order of the tables. */
+    CompletionStage<List<TableState>> of(Collection<Table> tables) {
+        List<Table> listed = List.copyOf(tables);
+        List<TableState> states = new ArrayList<>();
+        CompletionStage<?> done = CompletableFuture.completedFuture(null);
+        for (List<Table> some : Batches.of(listed, TABLES_AT_ONCE)) {
+            done = done.thenCompose(before -> all(some, table -> of(table, null)))
+                    .thenAccept(states::addAll);
+        }
+        return done.thenApply(complete -> states);
+    }
+
+    /** Runs a deletion, unless another region lacks writes of the table and {@code discardsWrites} is false. */
+    CompletionStage<Reply> deleteIfReplicated(
+            Table table, boolean discardsWrites, Supplier<CompletionStage<Reply>> deletion) {
+        if (table == null || discardsWrites) {
+            return deletion.get();
+        }
+        // While the time is unknown, every write that waits counts.
+        LongSupplier now = () -> parts.poolTime().millis().orElse(Long.MAX_VALUE - 1);
+        return new FinalReplicationStep(groups, region -> true, now, parts.timer(), LAST_CHANGES_MILLIS)
+                .laggingRegion(table)
+                .thenCompose(region -> region == null
+                        ? deletion.get()
+                        : CompletableFuture.completedFuture(new Reply.Rejected(
+                                Reply.Rejected.Kind.RESOURCE_IN_USE,
+                                ReplicaErrors.unreplicatedChanges(table.name(), parts.region(), region))));
+    }
+
+    /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
+    CompletionStage<TableState> of(Table table, String rejectionOrNull) {
+        String arn = ResourceArns.ofTable(parts.region(), table.name());
+        Catalogue known = parts.catalogue().get();
+        OptionalLong now = parts.poolTime().millis();
+        TableStream stream = table.streams().latest();
+        boolean isDeleting = table.status() == Table.Status.DELETING;
+        Consumers consumers = isDeleting ? Consumers.NONE : table.consumers();
+
+        CompletableFuture<ReadReply.StatisticsAre> statistics = isDeleting
+                ? CompletableFuture.completedFuture(ReadReply.StatisticsAre.NONE)
+                : statistics(table.number()).toCompletableFuture();
+        CompletableFuture<List<IndexState>> global = indexes(table, consumers, GlobalIndex.class);
+        CompletableFuture<List<IndexState>> vector = indexes(table, consumers, VectorIndex.class);
+        CompletableFuture<TableExpiry> expiry =
+                TableExpiry.of(groups, table, now).toCompletableFuture();
+        FeatureStates features = new FeatureStates();
+        CompletableFuture<?> reported = CompletableFuture.allOf(sections.stream()
+                .map(section -> section.addTo(features, table, known, now).toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+
+        CompletableFuture<TableState.Tenant> tenant =
+                tenant(table.account(), known).toCompletableFuture();
+        return CompletableFuture.allOf(statistics, global, vector, expiry, reported, tenant)
+                .thenApply(done -> new TableState(
+                        table.name(),
+                        table.id(),
+                        table.status().shown(),
+                        table.resource(),
+                        AdminJson.definition(table),
+                        arn,
+                        table.createdAtMillis() / 1e3,
+                        statistics.resultNow().itemCount(),
+                        statistics.resultNow().sizeBytes(),
+                        stream == null ? null : stream.arn(arn),
+                        stream == null ? null : stream.label(),
+                        global.resultNow(),
+                        vector.resultNow(),
+                        expiry.resultNow().describe(table.timeToLive()),
+                        features.sinks,
+                        features.autoscaling,
+                        features.scaledUnits,
+                        features.continuousBackups,
+                        features.restore,
+                        features.restoreInPlace,
+                        PolicyStatus.of(table, rejectionOrNull, known.poolVersion()),
+                        features.migration,
+                        tenant.resultNow(),
+                        features.replicas));
+    }
+
+    private CompletionStage<TableState.Tenant> tenant(Account account, Catalogue known) {
+        return account.isTenant()
+                ? sizes.recent(account)
+                        .thenApply(size -> new TableState.Tenant(
+                                TenantAdmin.describe(known.tenants().limitsOf(account)),
+                                known.tablesOf(account).size(),
+                                size.bytes()))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<List<IndexState>> indexes(
+            Table table, Consumers consumers, Class<? extends IndexDefinition> kind) {
+        return all(
+                consumers.indexes().all().stream()
+                        .filter(index -> kind.isInstance(index.definition()))
+                        .toList(),
+                index -> indexState(table, index));
+    }
+
+    /** Returns 0 while the pool's time is unknown. */
+    private long ageSeconds(Backlog backlog) {
+        return backlog.ageSeconds(parts.poolTime().millis().orElse(0));
+    }
+
+    private CompletionStage<IndexState> indexState(Table table, TableIndex index) {
+        CompletionStage<ReadReply.StatisticsAre> statistics = statistics(index.number());
+        boolean isBackfilling = index.status() == TableIndex.Status.BACKFILLING;
+        CompletionStage<Integer> percent = backfillPercent(table, index);
+        return Backlog.of(groups, table.number(), ConsumerPropagationStep.captureOf(index))
+                .thenCompose(backlog -> statistics.thenCombine(
+                        percent,
+                        (counts, recorded) -> new IndexState(
+                                index.name(),
+                                dynamoDbStatus(index.status()),
+                                isBackfilling,
+                                isBackfilling ? recorded : null,
+                                waitsForMemory(index),
+                                ageSeconds(backlog),
+                                counts.itemCount(),
+                                counts.sizeBytes(),
+                                ResourceArns.ofTable(parts.region(), table.name()) + "/index/" + index.name())));
+    }
+
+    private static String dynamoDbStatus(TableIndex.Status status) {
+        return switch (status) {
+            case CREATING, BACKFILLING -> "CREATING";
+            case ACTIVE -> "ACTIVE";
+            case DELETING, DROPPING -> "DELETING";
+        };
+    }
+
+    private boolean waitsForMemory(TableIndex index) {
+        return index.definition() instanceof VectorIndex
+                && index.status() == TableIndex.Status.BACKFILLING
+                && parts.isVectorMemoryLow().getAsBoolean();
+    }
+
+    /** Sums over groups; {@code number} is that of a table or an index. */
+    private CompletionStage<ReadReply.StatisticsAre> statistics(int number) {
+        CompletionStage<ReadReply.StatisticsAre> sum = CompletableFuture.completedFuture(ReadReply.StatisticsAre.NONE);
+        for (int group = 0; group < groups.count(); group++) {
+            CompletionStage<ReadReply.StatisticsAre> part = groups.read(group, new Read.GetStatistics(number), false)
+                    .handle((reply, failure) -> reply instanceof ReadReply.StatisticsAre statistics
+                            ? statistics
+                            : ReadReply.StatisticsAre.NONE);
+            sum = sum.thenCombine(part, ReadReply.StatisticsAre::plus);
+        }
+        return sum.thenApply(ReadReply.StatisticsAre::clampedToZero);
+    }
+
+    /** Returns the mean over the groups, which all have about the same number of items. */
+    private CompletionStage<Integer> backfillPercent(Table table, TableIndex index) {
+        if (index.status() != TableIndex.Status.BACKFILLING) {
+            return CompletableFuture.completedFuture(0);
+        }
+        List<Integer> numbers = new ArrayList<>();
+        for (int group = 0; group < groups.count(); group++) {
+            numbers.add(group);
+        }
+        return all(numbers, group -> recordedFraction(group, table, index)).thenApply(fractions -> (int) Math.min(
+                PERCENT_MAX,
+                100
+                        * fractions.stream()
+                                .flatMapToDouble(OptionalDouble::stream)
+                                .average()
+                                .orElse(0)));
+    }
+
+    /** Empty if the group does not report it. */
+    private CompletionStage<OptionalDouble> recordedFraction(int group, Table table, TableIndex index) {
+        GroupLayout layout = groups.layout();
+        return groups.read(group, new Read.GetCaptures(table.number()), false).handle((reply, failure) -> {
+            Capture capture = reply instanceof ReadReply.CapturesAre are
+                    ? are.captures().find(ConsumerPropagationStep.captureOf(index))
+                    : null;
+            return capture == null || capture.progress() == null
+                    ? OptionalDouble.empty()
+                    : OptionalDouble.of(
+                            capture.progress().recordedFraction(layout.firstHash(group), layout.lastHash(group) + 1));
+        });
+    }
+
+    /** Asks all questions at once, and returns the responses in their order. */
+    public static <T, R> CompletableFuture<List<R>> all(Collection<T> of, Function<T, CompletionStage<R>> question) {
+        CompletableFuture<List<R>> all = CompletableFuture.completedFuture(new ArrayList<>());
+        for (T one : of) {
+            all = all.thenCombine(question.apply(one), (responses, response) -> {
+                responses.add(response);
+                return responses;
+            });
+        }
+        return all;
+    }
+}

@@ -1,2 +1,0 @@
-/** The operations for backups and point-in-time recovery, one class each. */
-package dev.tepui.storage.api.backup;

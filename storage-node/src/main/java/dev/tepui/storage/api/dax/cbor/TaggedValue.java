@@ -1,4 +1,0 @@
-package dev.tepui.storage.api.dax.cbor;
-
-/** A CBOR value with its semantic tag. Tagged numbers are decoded as numbers instead. */
-public record TaggedValue(int tag, Object value) {}

@@ -1,2 +1,0 @@
-/** CBOR (RFC 8949) as the DAX protocol uses it. */
-package dev.tepui.storage.api.dax.cbor;

@@ -1,2 +1,0 @@
-/** The parts of the DAX protocol other than operations: authentication, errors and endpoint discovery. */
-package dev.tepui.storage.api.dax.client;

@@ -1,2 +1,0 @@
-/** Translates the expression trees of DAX clients to DynamoDB's expression language. Pure. */
-package dev.tepui.storage.api.dax.expression;

@@ -1,2 +1,0 @@
-/** Serves DynamoDB Accelerator (DAX) clients in their binary protocol. */
-package dev.tepui.storage.api.dax;

@@ -1,2 +1,0 @@
-/** The DAX encoding of keys, items and attribute values. Pure. */
-package dev.tepui.storage.api.dax.value;

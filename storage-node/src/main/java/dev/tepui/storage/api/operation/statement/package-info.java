@@ -1,2 +1,0 @@
-/** The PartiQL operations. They run compiled statements as the equivalent item, query and transaction operations. */
-package dev.tepui.storage.api.operation.statement;

@@ -1,2 +1,0 @@
-/** Parses DynamoDB's PartiQL dialect and compiles statements to conditions, updates and projections. Pure. */
-package dev.tepui.storage.api.partiql;

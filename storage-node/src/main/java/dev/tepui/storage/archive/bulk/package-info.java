@@ -1,2 +1,0 @@
-/** The requests, manifests and reports of bulk puts. */
-package dev.tepui.storage.archive.bulk;

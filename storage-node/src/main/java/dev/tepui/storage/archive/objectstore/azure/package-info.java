@@ -1,2 +1,0 @@
-/** The object store on Azure Blob Storage. */
-package dev.tepui.storage.archive.objectstore.azure;

@@ -1,2 +1,0 @@
-/** Limits where in the object store imports and exports can read and write. */
-package dev.tepui.storage.archive.objectstore.confined;

@@ -1,2 +1,0 @@
-/** An object store backed by a directory, such as a volume that all members of a pool mount. */
-package dev.tepui.storage.archive.objectstore.directory;

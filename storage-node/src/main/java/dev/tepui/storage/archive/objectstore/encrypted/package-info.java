@@ -1,2 +1,0 @@
-/** Client-side encryption of a pool's objects, for any object store implementation. */
-package dev.tepui.storage.archive.objectstore.encrypted;

@@ -1,2 +1,0 @@
-/** The object store on Google Cloud Storage. */
-package dev.tepui.storage.archive.objectstore.gcs;

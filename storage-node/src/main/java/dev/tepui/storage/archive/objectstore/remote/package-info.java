@@ -1,2 +1,0 @@
-/** What the object stores that are reached over HTTP have in common. */
-package dev.tepui.storage.archive.objectstore.remote;

@@ -1,2 +1,0 @@
-/** An object store backed by S3 or an S3-compatible service. */
-package dev.tepui.storage.archive.objectstore.s3;

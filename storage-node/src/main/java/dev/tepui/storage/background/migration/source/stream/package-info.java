@@ -1,2 +1,0 @@
-/** Follows all shards of a DynamoDB stream, parents before children, and detects lost records. */
-package dev.tepui.storage.background.migration.source.stream;

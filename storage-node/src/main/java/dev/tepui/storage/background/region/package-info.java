@@ -1,2 +1,0 @@
-/** Background tasks for global tables: joining replicas, cross-region replication and anti-entropy. */
-package dev.tepui.storage.background.region;

@@ -1,2 +1,0 @@
-/** Kafka sinks: a table's changes written to a topic, with one transactional producer for each sink and group. */
-package dev.tepui.storage.background.sink.kafka;

@@ -1,0 +1,31 @@
+package dev.tepui.storage.feature.backup.archiving;
+
+/** A periodic archive maintenance task, usually run by the catalogue's leader. Two nodes may run it concurrently. */
+interface ArchiveTask {
+    /** The value of the metric label {@code task}, in kebab case. Users depend on it, so it never changes. */
+    String name();
+
+    /** Returns the delay between the end of one run and the start of the next. */
+    long periodMillis();
+
+    /** Returns the lane on which the task runs. The task may block. */
+    default ArchiveThreads.Lane lane() {
+        return ArchiveThreads.Lane.CATALOGUE;
+    }
+
+    /** Returns whether the task runs on every node instead of only on the catalogue's leader. */
+    default boolean runsOnEveryNode() {
+        return false;
+    }
+
+    /** Whether recovery after a total loss depends on what it writes. If so, its failures become a condition. */
+    default boolean isNeededForRecovery() {
+        return false;
+    }
+
+    /**
+     * Performs one run, which counts as a success unless it throws. Throw an {@code OperationalException} for an
+     * expected failure: any other exception is logged as a bug.
+     */
+    void run();
+}

@@ -1,0 +1,2 @@
+/** PartiQL. Start with {@link PartiQlFeature}. */
+package dev.tepui.storage.feature.partiql;

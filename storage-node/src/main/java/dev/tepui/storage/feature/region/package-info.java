@@ -1,0 +1,2 @@
+/** Global tables. Start with {@link RegionFeature}. */
+package dev.tepui.storage.feature.region;

@@ -1,0 +1,2 @@
+/** Stream sinks. Start with {@link SinkFeature}. */
+package dev.tepui.storage.feature.sink;

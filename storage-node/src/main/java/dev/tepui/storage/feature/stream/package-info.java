@@ -1,0 +1,2 @@
+/** DynamoDB Streams. Start with {@link StreamFeature}. */
+package dev.tepui.storage.feature.stream;

@@ -1,2 +1,0 @@
-/** The Prometheus metrics of a storage node: their names, labels and units, and their collectors. */
-package dev.tepui.storage.node.metrics;

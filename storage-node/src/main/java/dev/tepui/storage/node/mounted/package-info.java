@@ -1,2 +1,0 @@
-/** Files that Kubernetes mounts into the node's pod, and replaces while the node runs. */
-package dev.tepui.storage.node.mounted;

@@ -1,0 +1,2 @@
+/** The object store on Azure Blob Storage. */
+package dev.tepui.storage.objectstore.azure;

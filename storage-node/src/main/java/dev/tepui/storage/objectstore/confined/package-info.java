@@ -1,0 +1,2 @@
+/** Limits where in the object store imports and exports can read and write. */
+package dev.tepui.storage.objectstore.confined;

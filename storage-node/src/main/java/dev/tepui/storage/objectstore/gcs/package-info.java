@@ -1,0 +1,2 @@
+/** The object store on Google Cloud Storage. */
+package dev.tepui.storage.objectstore.gcs;

@@ -1,5 +1,0 @@
-/**
- * Shares a member between tables, and between clients and background work. Start with
- * {@link dev.tepui.storage.pool.admission.Admission}.
- */
-package dev.tepui.storage.pool.admission;

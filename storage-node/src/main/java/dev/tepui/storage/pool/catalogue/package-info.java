@@ -1,2 +1,0 @@
-/** The pool's tables: each node's view of the replicated catalogue, and the steps that complete table changes. */
-package dev.tepui.storage.pool.catalogue;

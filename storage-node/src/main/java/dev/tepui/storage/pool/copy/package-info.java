@@ -1,2 +1,0 @@
-/** Copies the state of a group from another member outside Raft, for repairs and poison entries. */
-package dev.tepui.storage.pool.copy;

@@ -1,2 +1,0 @@
-/** The durable record of the damage that a member has found on its volume. */
-package dev.tepui.storage.pool.damage;

@@ -1,2 +1,0 @@
-/** The kinds of messages between members, and their dispatch to the subsystems that handle them. */
-package dev.tepui.storage.pool.message;

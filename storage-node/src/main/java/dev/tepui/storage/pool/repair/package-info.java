@@ -1,2 +1,0 @@
-/** Checks a member's files, and repairs damaged replicas from other members. See docs/decisions/integrity.md. */
-package dev.tepui.storage.pool.repair;
