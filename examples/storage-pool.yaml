@@ -4,8 +4,8 @@ kind: StoragePool
 metadata:
   name: shop
 spec:
-  # One StatefulSet per zone. Each zone holds a complete copy of the data. These labels are those of the local
-  # cluster. In a cloud, zones have names such as eu-central-1a or us-east-1b.
+  # Each zone is one StatefulSet, and holds a complete copy of the data. These zones are those of the local cluster.
+  # In a cloud, they have names such as eu-central-1a. You can omit a nodeSelector that selects the zone of that name.
   zones:
     - name: a
       nodeSelector:
@@ -17,7 +17,7 @@ spec:
       nodeSelector:
         topology.kubernetes.io/zone: c
   region: eu-central-1
-  # Also serves DAX clients; see docs/dax.md for the migration.
+  # Also serves DAX clients, and caches their eventually consistent reads. See docs/dax.md.
   accelerator:
     enabled: true
     cache:
