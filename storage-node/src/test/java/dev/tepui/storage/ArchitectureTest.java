@@ -319,6 +319,9 @@ class ArchitectureTest {
         check(noClasses()
                 .that()
                 .resideInAnyPackage(PURE)
+                // It only parses literal addresses.
+                .and()
+                .doNotHaveSimpleName("IpRange")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

@@ -1,5 +1,6 @@
 package dev.tepui.cli.serve;
 
+import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.group.store.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ final class TemporaryDirectory implements AutoCloseable {
             }
             try (FileChannel file = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
                 if (file.tryLock() != null) {
-                    delete(other);
+                    DirectoryTrees.delete(other);
                 }
             }
         } catch (NoSuchFileException startingOrStopping) {
@@ -75,15 +76,7 @@ final class TemporaryDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (lock) {
-            delete(directory);
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+            DirectoryTrees.delete(directory);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.access;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.PolicyException;
 import java.util.Map;
@@ -29,8 +31,11 @@ final class PolicyCache {
     static final PolicyCache OF_RESOURCES = new PolicyCache(Policy::ofResource);
     static final PolicyCache OF_SESSIONS = new PolicyCache(Policy::ofSession);
 
-    private final Map<String, Policy> known = new ConcurrentHashMap<>();
-    private final AtomicInteger characters = new AtomicInteger();
+    private final Cache<String, Policy> known = Caffeine.newBuilder()
+            .maximumWeight(CHARACTERS_MAX)
+            .weigher((String text, Policy _) -> Math.max(text.length(), CHARACTERS_MAX / MAX))
+            .executor(Runnable::run)
+            .build();
     private final Function<String, Policy> reader;
 
     private PolicyCache(Function<String, Policy> reader) {
@@ -38,16 +43,7 @@ final class PolicyCache {
     }
 
     Policy get(String text) {
-        Policy policy = known.get(text);
-        if (policy == null) {
-            policy = read(text);
-            if (known.size() >= MAX || characters.addAndGet(text.length()) > CHARACTERS_MAX) {
-                known.clear();
-                characters.set(text.length());
-            }
-            known.put(text, policy);
-        }
-        return policy;
+        return known.get(text, this::read);
     }
 
     private Policy read(String text) {

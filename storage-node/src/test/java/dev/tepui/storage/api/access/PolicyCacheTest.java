@@ -3,6 +3,8 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.policy.Policy;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PolicyCacheTest {
@@ -18,9 +20,7 @@ class PolicyCacheTest {
         Policy first = get(0);
         assertThat(get(0)).isSameAs(first);
 
-        for (int id = 1; id <= 50; id++) {
-            get(id);
-        }
-        assertThat(get(0)).isNotSameAs(first);
+        List<Policy> parsed = IntStream.range(0, 100).mapToObj(PolicyCacheTest::get).toList();
+        assertThat(IntStream.range(0, 100).filter(id -> get(id) == parsed.get(id)).count()).isLessThan(50);
     }
 }

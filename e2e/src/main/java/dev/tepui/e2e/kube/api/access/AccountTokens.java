@@ -74,7 +74,7 @@ public final class AccountTokens {
         about.set("serviceaccount", reference(account));
         claims.put("nbf", now.getEpochSecond());
         claims.put("sub", User.ofAccount(namespace, name).name());
-        response.putObject("status").put("token", signed(claims)).put("expirationTimestamp", end.toString());
+        response.putObject("status").put("token", key().sign(claims.toString())).put("expirationTimestamp", end.toString());
         return response;
     }
 
@@ -116,21 +116,6 @@ public final class AccountTokens {
         return JsonNodeFactory.instance.arrayNode().add(name);
     }
 
-    private String signed(ObjectNode claims) {
-        ObjectNode header = JsonNodeFactory.instance.objectNode();
-        header.put("alg", SigningKey.ALGORITHM).put("kid", key().id());
-        String text = encoded(header) + "." + encoded(claims);
-        return text + "." + key().sign(text);
-    }
-
-    private static String encoded(ObjectNode json) {
-        try {
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(JSON.writeValueAsBytes(json));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     /**
      * Returns the token's user. Empty if this server did not issue the token, if it has another audience or has
      * expired, or if its ServiceAccount or pod was deleted.
@@ -152,19 +137,11 @@ public final class AccountTokens {
     }
 
     private Optional<User> authenticate(String token, JsonNode audiences) {
-        String[] parts = token.split("\\.", -1);
-        if (parts.length != 3) {
-            return Optional.empty();
-        }
+        Optional<String> claims = key().verify(token);
         try {
-            byte[] signature = Base64.getUrlDecoder().decode(parts[2]);
-            if (!key().hasSigned(parts[0] + "." + parts[1], signature)) {
-                return Optional.empty();
-            }
-            String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
-            return holder(JSON.readTree(claims), audiences);
-        } catch (IllegalArgumentException | IOException e) {
-            return Optional.empty();
+            return claims.isEmpty() ? Optional.empty() : holder(JSON.readTree(claims.get()), audiences);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("this server has signed claims that are not JSON", e);
         }
     }
 
@@ -199,14 +176,14 @@ public final class AccountTokens {
         document.put("issuer", ISSUER).put("jwks_uri", serverUrl + "/openid/v1/jwks");
         document.putArray("response_types_supported").add("id_token");
         document.putArray("subject_types_supported").add("public");
-        document.putArray("id_token_signing_alg_values_supported").add(SigningKey.ALGORITHM);
+        document.putArray("id_token_signing_alg_values_supported").add(SigningKey.ALGORITHM.getName());
         return document;
     }
 
     /** Returns the public keys that verify the tokens, as a JSON Web Key Set. */
     public ObjectNode keys() {
         ObjectNode keys = JsonNodeFactory.instance.objectNode();
-        keys.putArray("keys").add(key().published());
+        keys.putArray("keys").add(JSON.<JsonNode>valueToTree(key().published()));
         return keys;
     }
 

@@ -1,5 +1,17 @@
 package dev.tepui.e2e.kube.api.access;
 
+import java.text.ParseException;
+import java.util.Map;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -25,17 +37,19 @@ import java.util.Optional;
 
 /** The RS256 key with which a cluster signs ServiceAccount tokens. */
 final class SigningKey {
-    static final String ALGORITHM = "RS256";
+    static final JWSAlgorithm ALGORITHM = JWSAlgorithm.RS256;
     private static final int SIZE_BITS = 2048;
-    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private final RSAPrivateCrtKey secret;
-    private final RSAPublicKey open;
+    private final RSAKey open;
 
-    private SigningKey(RSAPrivateCrtKey secret) throws GeneralSecurityException {
+    private SigningKey(RSAPrivateCrtKey secret) throws JOSEException {
         this.secret = secret;
-        open = (RSAPublicKey) KeyFactory.getInstance("RSA")
-                .generatePublic(new RSAPublicKeySpec(secret.getModulus(), secret.getPublicExponent()));
+        open = new RSAKey.Builder(Base64URL.encode(secret.getModulus()), Base64URL.encode(secret.getPublicExponent()))
+                .keyUse(KeyUse.SIGNATURE)
+                .algorithm(ALGORITHM)
+                .keyIDFromThumbprint()
+                .build();
     }
 
     /** Loads the key from the file, or generates one if no file is given or it does not exist yet. */
@@ -54,7 +68,7 @@ final class SigningKey {
                 key.write(file.get());
             }
             return key;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | JOSEException e) {
             throw new IllegalStateException("cannot load or create the signing key for ServiceAccount tokens", e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot load or create the signing key for ServiceAccount tokens", e);
@@ -71,47 +85,29 @@ final class SigningKey {
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Returns the key id. */
-    String id() {
+    /** Returns a token with these claims, which are JSON. */
+    String sign(String claims) {
+        JWSObject token = new JWSObject(new JWSHeader.Builder(ALGORITHM).keyID(open.getKeyID()).build(), new Payload(claims));
         try {
-            return BASE64.encodeToString(MessageDigest.getInstance("SHA-256").digest(open.getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+            token.sign(new RSASSASigner(secret));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("cannot sign a ServiceAccount token", e);
         }
+        return token.serialize();
     }
 
-    String sign(String text) {
+    /** Returns the claims of a token; empty unless this key has signed it. */
+    Optional<String> verify(String token) {
         try {
-            Signature signature = Signature.getInstance("SHA256withRSA");
-            signature.initSign(secret);
-            signature.update(text.getBytes(StandardCharsets.US_ASCII));
-            return BASE64.encodeToString(signature.sign());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    boolean hasSigned(String text, byte[] signed) {
-        try {
-            Signature signature = Signature.getInstance("SHA256withRSA");
-            signature.initVerify(open);
-            signature.update(text.getBytes(StandardCharsets.US_ASCII));
-            return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
-            return false;
+            JWSObject parsed = JWSObject.parse(token);
+            return parsed.verify(new RSASSAVerifier(open)) ? Optional.of(parsed.getPayload().toString()) : Optional.empty();
+        } catch (ParseException | JOSEException invalid) {
+            return Optional.empty();
         }
     }
 
     /** Returns the public key as a JSON Web Key. */
-    ObjectNode published() {
-        ObjectNode key = JsonNodeFactory.instance.objectNode();
-        key.put("use", "sig").put("kty", "RSA").put("kid", id()).put("alg", ALGORITHM);
-        return key.put("n", number(open.getModulus())).put("e", number(open.getPublicExponent()));
-    }
-
-    private static String number(BigInteger number) {
-        byte[] bytes = number.toByteArray();
-        int sign = bytes[0] == 0 ? 1 : 0;
-        return BASE64.encodeToString(Arrays.copyOfRange(bytes, sign, bytes.length));
+    Map<String, Object> published() {
+        return open.toJSONObject();
     }
 }

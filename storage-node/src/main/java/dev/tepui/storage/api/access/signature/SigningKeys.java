@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.access.signature;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
@@ -24,19 +26,11 @@ final class SigningKeys {
     }
 
     /** Initialized prototypes that are only cloned: cloning takes half as long as creating a new one. */
-    private final Map<Origin, Mac> keys = new ConcurrentHashMap<>();
+    private final Cache<Origin, Mac> keys = Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
 
     /** The HMAC of a text with the signing key for a secret and scope. */
     byte[] sign(String secret, Scope scope, String text) {
-        Origin origin = new Origin(secret, scope);
-        Mac mac = keys.get(origin);
-        if (mac == null) {
-            if (keys.size() >= KEPT_MAX) {
-                keys.clear();
-            }
-            mac = derive(origin);
-            keys.put(origin, mac);
-        }
+        Mac mac = keys.get(new Origin(secret, scope), SigningKeys::derive);
         try {
             return hmac((Mac) mac.clone(), text);
         } catch (CloneNotSupportedException impossible) {

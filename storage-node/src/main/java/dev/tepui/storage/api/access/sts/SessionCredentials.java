@@ -1,5 +1,7 @@
 package dev.tepui.storage.api.access.sts;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.api.access.PrincipalCodec;
 import dev.tepui.storage.api.access.Roles;
 import dev.tepui.storage.api.access.Sessions;
@@ -73,7 +75,7 @@ final class SessionCredentials implements Sessions {
     private final Supplier<AccessSettings> settings;
     private final Roles roles;
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, Opened> opened = new ConcurrentHashMap<>();
+    private final Cache<String, Opened> opened = Caffeine.newBuilder().maximumSize(OPEN_MAX).executor(Runnable::run).build();
 
     SessionCredentials(Supplier<AccessSettings> settings, Roles roles) {
         this.roles = roles;
@@ -150,16 +152,13 @@ final class SessionCredentials implements Sessions {
 
     @Override
     public Optional<Session> open(String accessKeyId, String token) {
-        Opened known = opened.get(token);
+        Opened known = opened.getIfPresent(token);
         if (known == null || !isValid(known.key())) {
             Contents contents = read(token);
             if (contents == null) {
                 return Optional.empty();
             }
             known = contents.opened();
-            if (opened.size() >= OPEN_MAX) {
-                opened.clear();
-            }
             opened.put(token, known);
         }
         Session current = known.session();

@@ -28,7 +28,7 @@ import java.util.Arrays;
 final class ItemBatchCodec {
     private static final int VERSION = 1;
 
-    /** Several times the size of a real batch; see {@code background.region.RegionConsumer}. */
+    /** Several times the size of a real batch; see {@code RegionConsumer}. */
     static final int CONTENT_MAX_BYTES = 16 << 20;
 
     /** Far more than a region sends in one message. As objects, small items take thirty times their encoded size. */

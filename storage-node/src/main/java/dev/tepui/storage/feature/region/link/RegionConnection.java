@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class RegionConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegionConnection.class);
 
-    /** One per batch in flight; see {@code background.region.RegionConsumers}. */
+    /** One per batch in flight; see {@code RegionConsumers}. */
     static final int CONNECTIONS = 32;
 
     /** The response timeout, after which a request no longer counts as in flight. */

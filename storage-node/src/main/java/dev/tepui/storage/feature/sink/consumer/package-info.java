@@ -1,5 +1,2 @@
-/**
- * Stream sinks: the changes of a table sent to an HTTP endpoint, a function or a Kafka topic, at least once, in order
- * for each item.
- */
+/** The consumers of stream sinks, which send changes at least once and in order for each item, and HTTP destinations. */
 package dev.tepui.storage.feature.sink.consumer;

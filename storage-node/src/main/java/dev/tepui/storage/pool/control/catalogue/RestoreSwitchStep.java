@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Keeps a staged generation in step with the table that it is to replace, and switches to it when it is ready. For a
- * global table, {@code background.region} decides on the switch.
+ * global table, {@code feature.region} decides on the switch.
  */
 public record RestoreSwitchStep(Groups groups, Supplier<Catalogue> catalogue, GenerationSealStep sealing)
         implements TableStep {
