@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
@@ -129,7 +130,7 @@ final class DataFiles implements Engines {
         if (incidents.all().stream().anyMatch(inLog)) {
             if (salvage.tryReplace(
                     () -> quarantine.folderForLog(salvage.hasReadErrors()), incidents.hasOtherCopies())) {
-                incidents.advance(inLog, Incident.Stage.SET_ASIDE);
+                incidents.advance(inLog, RepairTransition.FILES_SET_ASIDE);
             }
         } else if (quarantine.unreadableLog().isPresent()) {
             directory.recordRestoredLogs(

@@ -50,7 +50,7 @@ public record Incident(
                 case COMPARISON -> 6;
             });
 
-    /** The stages of a repair. The design page of the verification has their diagram. */
+    /** The stages of a repair. {@link RepairTransition} leads from one to the next. */
     public enum Stage {
         /** A read has failed with an error that may pass. This stage is never stored. */
         SUSPECTED,
@@ -75,19 +75,6 @@ public record Incident(
             case REPAIRED -> 5;
             case SUSPECTED -> 6;
         });
-
-        /** The legal transitions. Besides, an incident that {@link #isOpenToReview} can be withdrawn. */
-        public Set<Stage> successors() {
-            return switch (this) {
-                case SUSPECTED -> Set.of(CONFIRMED);
-                case CONFIRMED -> Set.of(REPLACEABLE, UNUSABLE, SET_ASIDE, REBUILDING);
-                case REPLACEABLE -> Set.of(SET_ASIDE, REBUILDING);
-                case UNUSABLE -> Set.of(CONFIRMED, SET_ASIDE);
-                case SET_ASIDE -> Set.of(CONFIRMED, REBUILDING);
-                case REBUILDING -> Set.of(REPAIRED);
-                case REPAIRED -> Set.of();
-            };
-        }
 
         public boolean isOpenToReview() {
             return this == SUSPECTED || this == CONFIRMED;
@@ -119,7 +106,7 @@ public record Incident(
         boolean persists = Math.abs(nowMillis - foundAtMillis) >= PERSISTENT_MILLIS;
         return found.map(this::withDamage)
                 .map(now -> stage == Stage.SUSPECTED && (persists || !now.damage.isReadError())
-                        ? now.in(Stage.CONFIRMED, nowMillis)
+                        ? now.after(RepairTransition.ERROR_PERSISTED, nowMillis)
                         : now);
     }
 
@@ -133,11 +120,11 @@ public record Incident(
     }
 
     /** Throws if the transition is not legal. */
-    Incident in(Stage next, long nowMillis) {
-        if (!stage.successors().contains(next)) {
-            throw new IllegalStateException("a repair cannot go from " + stage + " to " + next + ": " + damage);
+    Incident after(RepairTransition transition, long nowMillis) {
+        if (!transition.isLegalIn(stage)) {
+            throw new IllegalStateException("a repair in " + stage + " cannot take " + transition + ": " + damage);
         }
-        return new Incident(damage, foundAtMillis, next, nowMillis, groups, tables, incompleteTables);
+        return new Incident(damage, foundAtMillis, transition.to(), nowMillis, groups, tables, incompleteTables);
     }
 
     public Incident withExtent(Damage.Extent extent) {

@@ -66,7 +66,7 @@ public final class Incidents implements DamageReports {
         isLoaded = true;
         all = file.read(in -> in.getList(each -> Incident.get(each, root))).orElse(List.of()).stream()
                 .map(incident -> incident.stage() == Stage.UNUSABLE
-                        ? incident.in(Stage.CONFIRMED, incident.changedAtMillis())
+                        ? incident.after(RepairTransition.PROCESS_RESTARTED, incident.changedAtMillis())
                         : incident)
                 .toList();
         return true;
@@ -164,7 +164,7 @@ public final class Incidents implements DamageReports {
     /** Records damage that keeps the member from starting, and all that it suspects, as confirmed. */
     synchronized void confirm(Damage damage, String reason) {
         report(damage, reason);
-        advance(incident -> incident.stage() == Stage.SUSPECTED, Stage.CONFIRMED);
+        advance(incident -> incident.stage() == Stage.SUSPECTED, RepairTransition.ERROR_PERSISTED);
     }
 
     /** The same if the member cannot start with the files at all. Its next attempt then does without them. */
@@ -177,13 +177,13 @@ public final class Incidents implements DamageReports {
         change(
                 affected,
                 known -> known.withDamage(known.damage().withExtent(extent).withCause(damage.cause())));
-        advance(affected, Stage.UNUSABLE);
+        advance(affected, RepairTransition.START_FAILED);
     }
 
-    /** Moves the selected incidents to a stage. Throws if that is not legal or not durable. */
-    public void advance(Predicate<Incident> selected, Stage stage) {
+    /** Applies a transition to the selected incidents. Throws if that is not legal or not durable. */
+    public void advance(Predicate<Incident> selected, RepairTransition transition) {
         long now = epochMillis.getAsLong();
-        change(selected, incident -> incident.in(stage, now));
+        change(selected, incident -> incident.after(transition, now));
     }
 
     /** Changes the selected incidents. Throws if that is not durable. */

@@ -47,7 +47,7 @@ public record Quarantine(Incidents incidents) {
         if (unusable.stream().anyMatch(incident -> incident.damage().extent() == Extent.DIRECTORY)) {
             abandonUnreadable();
             setAside(allParts, newFolder());
-            incidents.advance(Incident::isPresent, Stage.SET_ASIDE);
+            incidents.advance(Incident::isPresent, RepairTransition.FILES_SET_ASIDE);
         } else if (!unusable.isEmpty() || !replaceable.isEmpty()) {
             boolean isVerified = unusable.isEmpty()
                     && replaceable.stream().allMatch(incident -> incidents.millisInStage(incident) < VERIFIED_MILLIS);
@@ -60,7 +60,7 @@ public record Quarantine(Incidents incidents) {
             DurableFiles.createDirectories(store);
             incidents.advance(
                     incident -> incident.isPresent() && incident.damage().isInStore(),
-                    isVerified ? Stage.REBUILDING : Stage.SET_ASIDE);
+                    isVerified ? RepairTransition.DATA_DISCARDED : RepairTransition.FILES_SET_ASIDE);
             if (incidents.in(Stage.SET_ASIDE).isEmpty()) {
                 delete();
             }
@@ -69,7 +69,7 @@ public record Quarantine(Incidents incidents) {
             Damage unknown = new Damage(Extent.DIRECTORY, Damage.Finder.STARTUP, root());
             incidents.report(unknown, "an earlier process has set files aside");
             incidents.advance(
-                    incident -> incident.isPresent() && incident.damage().isSameAs(unknown), Stage.SET_ASIDE);
+                    incident -> incident.isPresent() && incident.damage().isSameAs(unknown), RepairTransition.FILES_SET_ASIDE);
         }
     }
 
@@ -88,7 +88,7 @@ public record Quarantine(Incidents incidents) {
         incidents.advance(
                 incident ->
                         incident.stage() == Stage.SET_ASIDE && incident.damage().isInStore(),
-                Stage.CONFIRMED);
+RepairTransition.STORE_BROUGHT_BACK);
     }
 
     private static void copyFiles(Path from, Path to) throws IOException {

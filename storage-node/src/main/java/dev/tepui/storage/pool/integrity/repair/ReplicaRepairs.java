@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.integrity.repair;
 
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.CopySpace;
@@ -325,7 +326,7 @@ public final class ReplicaRepairs implements Worker {
             case RESTART_TO_BRING_BACK -> restartRequired.complete("the files that were set aside are readable again");
             case DELETE_SET_ASIDE -> {
                 quarantine.delete();
-                incidents.advance(incident -> incident.stage() == Stage.SET_ASIDE, Stage.REBUILDING);
+                incidents.advance(incident -> incident.stage() == Stage.SET_ASIDE, RepairTransition.DATA_DISCARDED);
                 copies.forgetVerified();
             }
             default -> throw new IllegalArgumentException(step.toString());
@@ -372,7 +373,7 @@ public final class ReplicaRepairs implements Worker {
             }
             case RESTART_TO_REPLACE_STORE -> {
                 incidents.advance(
-                        among(rechecked).and(incident -> incident.damage().isInStore()), Stage.REPLACEABLE);
+                        among(rechecked).and(incident -> incident.damage().isInStore()), RepairTransition.STORE_COPIES_VERIFIED);
                 restartRequired.complete("the next start replaces damaged files");
             }
             case RESTART_TO_SALVAGE_LOG -> restartRequired.complete("the next start replaces damaged files");
@@ -412,7 +413,7 @@ public final class ReplicaRepairs implements Worker {
             Damage damage = incident.damage();
             Predicate<Incident> same = among(List.of(incident));
             if (damage.extent() != Extent.TABLE_FILE || parts.store().tryDiscard(damage)) {
-                incidents.advance(same, Stage.REBUILDING);
+                incidents.advance(same, RepairTransition.DATA_DISCARDED);
             } else {
                 incidents.change(same, stuck -> stuck.withExtent(Extent.STORE));
             }
@@ -439,7 +440,7 @@ public final class ReplicaRepairs implements Worker {
     private void finishRebuilding() {
         List<Incident> rebuilding = incidents.in(Stage.REBUILDING);
         if (isWhole.getAsBoolean()) {
-            incidents.advance(rebuilding::contains, Stage.REPAIRED);
+            incidents.advance(rebuilding::contains, RepairTransition.REPLICAS_REBUILT);
             obstacles.clear(Stage.REBUILDING);
             LOG.info("repaired damaged data incidents={}", rebuilding.size());
         } else if (!parts.space().allowsReplacement()) {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.member.membership;
 
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.group.scrub.SmallFiles;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.FailureText;
@@ -149,7 +150,7 @@ public final class NodeDirectory implements AutoCloseable {
                 DirectoryTrees.delete(part);
             }
             DurableFiles.syncDirectory(root);
-            incidents.advance(Incident::isPresent, Incident.Stage.REBUILDING);
+            incidents.advance(Incident::isPresent, RepairTransition.DATA_DISCARDED);
             Files.delete(file);
         } catch (IOException e) {
             throw new DataDirectoryException(

@@ -122,7 +122,7 @@ class StoreIntegrityTest {
         assertThatThrownBy(() -> store.get(Family.ITEMS, key(0))).isInstanceOf(DamageException.class);
         assertThat(store.get(Family.ITEMS, key(ITEMS + 1))).isNotNull();
         assertThat(store.tryDiscard(incidents.present().getFirst())).isTrue();
-        incidents.advance(Incident::isPresent, Incident.Stage.REBUILDING);
+        incidents.advance(Incident::isPresent, RepairTransition.DATA_DISCARDED);
         assertThat(store.needsRestart()).isTrue();
     }
 

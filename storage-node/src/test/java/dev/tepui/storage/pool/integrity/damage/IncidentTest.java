@@ -52,9 +52,9 @@ class IncidentTest {
     void shouldDiscardNothingOnASuspicion() {
         Incident suspected = Incident.of(UNREADABLE, NOW);
 
-        assertThat(EnumSet.complementOf(EnumSet.of(Stage.CONFIRMED)))
+        assertThat(EnumSet.complementOf(EnumSet.of(RepairTransition.ERROR_PERSISTED)))
                 .allSatisfy(next ->
-                        assertThatThrownBy(() -> suspected.in(next, NOW)).isInstanceOf(IllegalStateException.class));
+                        assertThatThrownBy(() -> suspected.after(next, NOW)).isInstanceOf(IllegalStateException.class));
     }
 
     @Test
@@ -66,7 +66,7 @@ class IncidentTest {
 
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Stage.values())
-                        .flatMap(from -> from.successors().stream().map(to -> from + " --> " + to))
+                        .flatMap(from -> Stream.of(RepairTransition.values()).filter(step -> step.isLegalIn(from)).map(step -> from + " --> " + step.to()))
                         .toList());
     }
 

@@ -46,7 +46,7 @@ class QuarantineTest {
     void shouldDeleteAStoreOnlySoonAfterTheVerification(long restartMillis, boolean isKept) {
         Incidents incidents = restart();
         incidents.report(damage, "a wrong checksum");
-        incidents.advance(Incident::isPresent, Incident.Stage.REPLACEABLE);
+        incidents.advance(Incident::isPresent, RepairTransition.STORE_COPIES_VERIFIED);
         nowMillis += restartMillis;
 
         restart();
