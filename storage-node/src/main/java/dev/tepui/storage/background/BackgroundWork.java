@@ -140,23 +140,23 @@ public final class BackgroundWork implements AutoCloseable {
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
-        add(new TimeMarker(new TimeMarker.Parts(
-                groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner)));
+        add(new TimeMarker(
+                groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner));
         transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
         add(new GroupRebalancer(
-                new GroupRebalancer.Parts(groups, pool.placements(), pool.loads()::loads, pool::leads, runner)));
-        add(new GroupMover(new GroupMover.Parts(
+                groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
+        add(new GroupMover(
                 groups,
                 pool.tables(),
                 pool.consensus()::replicas,
                 pool.self().address(),
                 runner,
-                pool.repairs()::verifyLastCopy)));
-        splitting = add(new SplitCoordinator(new SplitCoordinator.Parts(
-                groups, pool.placements(), pool.loads()::loads, pool.consensus()::replica, runner)));
+                pool.repairs()::verifyLastCopy));
+        splitting = add(new SplitCoordinator(
+                groups, pool.placements(), pool.loads()::loads, pool.consensus()::replica, runner));
         add(new RecoveryRepair(pool, runner));
         comparisons = add(new ReplicaComparisons(pool, runner, limits.verificationMillis()));
-        add(new HotGroupDetector(new HotGroupDetector.Parts(
+        add(new HotGroupDetector(
                 groups,
                 pool.placements(),
                 pool.consensus()::replicas,
@@ -164,16 +164,16 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.locals()::itemBytes,
                 pool.resourcePressure()::reserveBytes,
                 runner.machine().processors(),
-                runner)));
-        versionUpgrader = add(new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
+                runner));
+        versionUpgrader = add(new PoolVersionUpgrader(
                 groups,
                 pool.placements(),
                 pool::leads,
                 pool.self(),
                 pool.consensus().messenger(),
-                runner)));
-        expirySweeping = add(new ExpirySweeper(new ExpirySweeper.Parts(
-                groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired)));
+                runner));
+        expirySweeping = add(new ExpirySweeper(
+                groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired));
         add(new VectorLoader(pool.vectors(), runner));
         evictor = add(new KeptTableEvictor(pool, storage.store(), runner));
         add(new KeptExpiry(pool, runner));
@@ -209,7 +209,7 @@ public final class BackgroundWork implements AutoCloseable {
 
     private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
         return new ChangeLogTrimmer(
-                new ChangeLogTrimmer.Parts(pool.groups(), pool.tables()::current, pool::leads, runner),
+                pool.groups(), pool.tables()::current, pool::leads, runner,
                 new ChangeLogTrimmer.Retention(
                         pool.clock(), retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }

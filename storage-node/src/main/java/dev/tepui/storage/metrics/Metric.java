@@ -1,4 +1,3 @@
-// This file may be long, because it is the one list of all metrics.
 package dev.tepui.storage.metrics;
 
 /**

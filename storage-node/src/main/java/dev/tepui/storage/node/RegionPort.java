@@ -36,8 +36,8 @@ final class RegionPort implements AutoCloseable {
         tls = configuration.regions().open(configuration.region());
         client = tls == null
                 ? null
-                : new RegionClient(new RegionClient.Parts(
-                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolTime));
+                : new RegionClient(
+                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolTime);
     }
 
     RegionLink link() {
@@ -55,14 +55,14 @@ final class RegionPort implements AutoCloseable {
                 .register(new RegionCaMetrics(tls::peers, endpoints.scheduler().machine()::epochMillis));
         tls.watch(endpoints.scheduler());
         client.start();
-        server = new RegionServer(new RegionServer.Parts(
+        server = new RegionServer(
                 tls::peers,
                 tls.key(),
                 poolTime,
                 regions.host(),
                 regions::take,
                 new ForwardedRequests(endpoints.api())::execute,
-                executor));
+                executor);
         return server.start(
                 vertx, configuration.listenAddress(), configuration.regions().port());
     }

@@ -133,7 +133,7 @@ public final class PoolMember implements AutoCloseable {
                 vectors::areNearlyFull));
         groups = protectedGroups();
         supervision = new ReplicaSupervision(parts, locals, router);
-        loads = new LoadReports(new LoadReports.Parts(
+        loads = new LoadReports(
                 placements,
                 parts.self(),
                 consensus::replicas,
@@ -141,19 +141,19 @@ public final class PoolMember implements AutoCloseable {
                 parts.scheduler(),
                 parts.cpus(),
                 locals::readingNanos,
-                resourcePressure::disk));
+                resourcePressure::disk);
         leadership = new LeadershipBalancer(
-                new LeadershipBalancer.Parts(
+                
                         placements,
                         parts.self(),
                         consensus,
                         parts.scheduler(),
                         parts.ready(),
-                        supervision.membership::pollReadiness),
+                        supervision.membership::pollReadiness,
                 loads::leader);
 
-        clock = new PoolClock(new PoolClock.Parts(
-                placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis));
+        clock = new PoolClock(
+                placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis);
         tables = newTables();
         capacityClient = capacityClient();
         tokenBuckets = new LocalTokenBuckets(

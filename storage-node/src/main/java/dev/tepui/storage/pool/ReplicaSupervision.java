@@ -72,18 +72,18 @@ final class ReplicaSupervision implements AutoCloseable {
                         parts.ready()),
                 repairs.sources());
         recovery = new ForcedRecovery(
-                new ForcedRecovery.Parts(
+                
                         parts.placements(),
                         parts.self(),
                         parts.directory(),
                         parts.consensus(),
                         stopped,
                         parts.scheduler(),
-                        blocking),
+                        blocking,
                 locals);
         poisonEntries = new PoisonEntries(
-                new PoisonEntries.Parts(
-                        parts.placements(), parts.self(), parts.consensus(), parts.scheduler(), blocking),
+                
+                        parts.placements(), parts.self(), parts.consensus(), parts.scheduler(), blocking,
                 stopped,
                 copy,
                 locals::catalogue);

@@ -116,13 +116,13 @@ class AdminServerTest {
                         status,
                         membership,
                         new LeadershipBalancer(
-                                new LeadershipBalancer.Parts(
+                                
                                         parts.placement(),
                                         parts.self(),
                                         parts.consensus(),
                                         parts.scheduler(),
                                         parts.ready(),
-                                        membership::pollReadiness),
+                                        membership::pollReadiness,
                                 (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);

@@ -144,15 +144,15 @@ final class PoolInProcess implements AutoCloseable {
                     new CpuUsage(() -> 1, () -> 0, () -> -1, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));
-            splitting = new SplitCoordinator(new SplitCoordinator.Parts(
-                    pool.groups(), placements, pool.loads()::loads, consensus::replica, time));
-            moves = new GroupMover(new GroupMover.Parts(
+            splitting = new SplitCoordinator(
+                    pool.groups(), placements, pool.loads()::loads, consensus::replica, time);
+            moves = new GroupMover(
                     pool.groups(),
                     pool.tables(),
                     consensus::replicas,
                     self.address(),
                     time,
-                    pool.repairs()::verifyLastCopy));
+                    pool.repairs()::verifyLastCopy);
             runner = new BackgroundRunner(time);
             comparisons =
                     new ReplicaComparisons(pool, runner, Duration.ofDays(7).toMillis());

@@ -29,13 +29,6 @@ public final class ChangeLogTrimmer implements Worker {
     private static final int PAGE_BYTES = 1 << 20;
 
     /**
-     * The trimmer's dependencies.
-     *
-     * @param leads whether this node leads a group
-     */
-    public record Parts(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, Scheduler scheduler) {}
-
-    /**
      * The retention settings.
      *
      * @param retentionMillis the maximum age of a change
@@ -43,14 +36,21 @@ public final class ChangeLogTrimmer implements Worker {
      */
     public record Retention(PoolTime poolTime, long retentionMillis, long periodMillis) {}
 
-    private final Parts parts;
+    private final Groups groups;
+    private final Supplier<Catalogue> catalogue;
+    private final IntPredicate leads;
     private final Retention retention;
     private final PeriodicTask task;
 
-    public ChangeLogTrimmer(Parts parts, Retention retention) {
-        this.parts = parts;
+    /**
+     * @param leads whether this node leads a group
+     */
+    public ChangeLogTrimmer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, Scheduler scheduler, Retention retention) {
+        this.groups = groups;
+        this.catalogue = catalogue;
+        this.leads = leads;
         this.retention = retention;
-        this.task = PeriodicTask.of("change-log-trimming", retention.periodMillis(), parts.scheduler(), this::round)
+        this.task = PeriodicTask.of("change-log-trimming", retention.periodMillis(), scheduler, this::round)
                 .withLongRuns();
     }
 
@@ -65,15 +65,15 @@ public final class ChangeLogTrimmer implements Worker {
     }
 
     private void round() {
-        IntStream.range(0, parts.groups().count())
-                .filter(parts.leads())
+        IntStream.range(0, groups.count())
+                .filter(leads)
                 .forEach(group -> task.fork("group=" + group, () -> trim(group)));
     }
 
     /** Trims one table at a time, to leave capacity for client requests. */
     private CompletionStage<Void> trim(int group) {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        for (Table table : parts.catalogue().get().allTables()) {
+        for (Table table : catalogue.get().allTables()) {
             if (table.status() != Table.Status.DELETING) {
                 all = all.thenCompose(before -> trim(table, group));
             }
@@ -82,14 +82,14 @@ public final class ChangeLogTrimmer implements Worker {
     }
 
     private CompletionStage<Void> trim(Table table, int group) {
-        return parts.groups()
+        return groups
                 .read(group, new Read.GetCaptures(table.number()), false)
                 .thenCompose(reply -> reply instanceof ReadReply.CapturesAre known
                         ? trimPosition(table, group, known)
                         : CompletableFuture.completedFuture(null))
                 .thenCompose(last -> last == null
                         ? CompletableFuture.completedFuture(null)
-                        : parts.groups()
+                        : groups
                                 .write(group, new Command.TrimChanges(table.number(), last))
                                 .thenAccept(trimmed -> {}));
     }
@@ -114,7 +114,7 @@ public final class ChangeLogTrimmer implements Worker {
      */
     private CompletionStage<Position> lastExpiredPosition(Table table, int group, Position after, Position soFar) {
         long oldest = retention.poolTime().millisOrZero() - retention.retentionMillis();
-        return parts.groups()
+        return groups
                 .read(group, new Read.GetChanges(table.number(), after, PAGE_CHANGES, PAGE_BYTES), true)
                 .thenCompose(reply -> {
                     Position last = soFar;

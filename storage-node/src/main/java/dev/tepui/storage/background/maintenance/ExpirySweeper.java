@@ -66,22 +66,6 @@ public final class ExpirySweeper implements Worker {
     /** Deleting an old item reads it from the disk, and also deletes its entry in the expiry index. */
     private static final int COST_FACTOR = 4;
 
-    /**
-     * The sweeper's dependencies.
-     *
-     * @param leads whether this node leads a group
-     * @param collectionMaxBytes the maximum size of an item collection
-     * @param deleted is notified, on any thread, of the number of items deleted from a table
-     */
-    public record Parts(
-            Groups groups,
-            Supplier<Catalogue> catalogue,
-            IntPredicate leads,
-            PoolTime poolTime,
-            BackgroundRunner runner,
-            long collectionMaxBytes,
-            ObjIntConsumer<String> deleted) {}
-
     private record GroupTable(int group, int table) {}
 
     /** A table's turn in one group, which ends at {@code untilMillis}. */
@@ -104,7 +88,13 @@ public final class ExpirySweeper implements Worker {
         }
     }
 
-    private final Parts parts;
+    private final Groups groups;
+    private final Supplier<Catalogue> catalogue;
+    private final IntPredicate leads;
+    private final PoolTime poolTime;
+    private final BackgroundRunner runner;
+    private final long collectionMaxBytes;
+    private final ObjIntConsumer<String> deleted;
     private final PeriodicTask task;
     private final TokenBucket budget;
     private final Supplier<List<Table>> expiring;
@@ -113,11 +103,22 @@ public final class ExpirySweeper implements Worker {
     private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
     private int turn;
 
-    public ExpirySweeper(Parts parts) {
-        this.parts = parts;
-        this.expiring = new CatalogueView<>(parts.catalogue(), Catalogue::expiringTables);
-        this.budget = TokenBucket.empty(PERIOD_MILLIS, parts.runner().nowMillis());
-        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, parts.runner(), this::round);
+    /**
+     * @param leads whether this node leads a group
+     * @param collectionMaxBytes the maximum size of an item collection
+     * @param deleted is notified, on any thread, of the number of items deleted from a table
+     */
+    public ExpirySweeper(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, PoolTime poolTime, BackgroundRunner runner, long collectionMaxBytes, ObjIntConsumer<String> deleted) {
+        this.groups = groups;
+        this.catalogue = catalogue;
+        this.leads = leads;
+        this.poolTime = poolTime;
+        this.runner = runner;
+        this.collectionMaxBytes = collectionMaxBytes;
+        this.deleted = deleted;
+        this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
+        this.budget = TokenBucket.empty(PERIOD_MILLIS, runner.nowMillis());
+        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, runner, this::round);
     }
 
     @Override
@@ -137,14 +138,14 @@ public final class ExpirySweeper implements Worker {
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */
     private void round() {
-        Catalogue catalogue = parts.catalogue().get();
-        OptionalLong now = parts.poolTime().millis();
+        Catalogue catalogue = this.catalogue.get();
+        OptionalLong now = poolTime.millis();
         List<Table> tables = new ArrayList<>(expiring.get().stream()
                 .filter(table -> table.status() != Table.Status.DELETING)
                 .filter(table -> !table.isWriteProtected())
                 .toList());
-        List<Integer> led = IntStream.range(0, parts.groups().count())
-                .filter(parts.leads())
+        List<Integer> led = IntStream.range(0, groups.count())
+                .filter(leads)
                 .boxed()
                 .toList();
         lags.keySet().retainAll(led);
@@ -153,7 +154,7 @@ public final class ExpirySweeper implements Worker {
         if (now.isEmpty() || led.isEmpty()) {
             return;
         }
-        refill(catalogue.sweeps().rate() * (double) led.size() / parts.groups().count());
+        refill(catalogue.sweeps().rate() * (double) led.size() / groups.count());
         if (!tables.isEmpty()) {
             // Under overload the first table gets most of the budget, so rotate which table is first.
             Collections.rotate(tables, turn++ % tables.size());
@@ -174,7 +175,7 @@ public final class ExpirySweeper implements Worker {
                 continue;
             }
             lag = lag.thenCompose(
-                    before -> sweep(group, table, nowSeconds, parts.runner().nowMillis() + PERIOD_MILLIS)
+                    before -> sweep(group, table, nowSeconds, runner.nowMillis() + PERIOD_MILLIS)
                             .thenApply(here -> Math.max(before, here)));
         }
         return lag;
@@ -189,9 +190,9 @@ public final class ExpirySweeper implements Worker {
         GroupTable place = new GroupTable(group, table.number());
         Search search = searches.getOrDefault(place, Search.ALL);
         long from = search.from(nowSeconds);
-        boolean paused = parts.catalogue().get().sweeps().paused();
+        boolean paused = this.catalogue.get().sweeps().paused();
         Read read = new Read.GetExpired(table.number(), from, nowSeconds, paused ? 0 : SCAN_ITEMS);
-        return parts.groups().read(group, read, false).thenCompose(reply -> {
+        return groups.read(group, read, false).thenCompose(reply -> {
             if (!(reply instanceof ReadReply.ExpiredAre expired)) {
                 return CompletableFuture.completedFuture(0L);
             }
@@ -210,14 +211,14 @@ public final class ExpirySweeper implements Worker {
 
     /** Keeps the whole refill of a long round. A rate below one item per second must accumulate a whole item. */
     private void refill(double perSecond) {
-        long now = parts.runner().nowMillis();
+        long now = runner.nowMillis();
         long burstMillis = Math.max(PERIOD_MILLIS, now - budget.atMillis());
         budget.refill(perSecond, Math.max(1, perSecond * burstMillis / 1_000), now);
     }
 
     /** Completes with false if there are no positions, or if the turn or the rate limit has ended first. */
     private CompletionStage<Boolean> deleteInBatches(Turn turn, List<Bytes> positions) {
-        boolean isOver = parts.runner().nowMillis() >= turn.untilMillis();
+        boolean isOver = runner.nowMillis() >= turn.untilMillis();
         int granted = isOver ? 0 : budget.takeUpTo(Math.min(BATCH_ITEMS, positions.size()));
         if (granted == 0) {
             return CompletableFuture.completedFuture(false);
@@ -233,15 +234,15 @@ public final class ExpirySweeper implements Worker {
     /** Expiry gains priority with its lag, because items keep expiring. */
     private CompletionStage<Void> pay(int items, long lagSeconds) {
         double urgency = Math.clamp(1 + lagSeconds / URGENT_LAG_SECONDS, 1, URGENCY_MAX);
-        return parts.runner().budget().spend(Work.EXPIRY, Costs.ofWrite(COST_FACTOR * items, 0), urgency);
+        return runner.budget().spend(Work.EXPIRY, Costs.ofWrite(COST_FACTOR * items, 0), urgency);
     }
 
     private CompletionStage<Void> delete(int group, Table table, long nowSeconds, List<Bytes> positions) {
         Command command = new Command.DeleteExpired(
-                table.number(), nowSeconds, positions, LocalIndexes.of(table, parts.collectionMaxBytes()));
-        return parts.groups().write(group, command).thenAccept(reply -> {
+                table.number(), nowSeconds, positions, LocalIndexes.of(table, collectionMaxBytes));
+        return groups.write(group, command).thenAccept(reply -> {
             if (reply instanceof Reply.Swept swept) {
-                parts.deleted().accept(table.name(), swept.items());
+                this.deleted.accept(table.name(), swept.items());
             }
         });
     }

@@ -38,27 +38,25 @@ public final class GroupMover implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMover.class);
     private static final long PERIOD_MILLIS = 500;
 
+    private final Groups groups;
+    private final Tables tables;
+    private final Supplier<List<Replica>> replicas;
+    private final String self;
+    private final BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy;
+    private final PeriodicTask task;
+
     /**
-     * The mover's dependencies.
-     *
      * @param replicas this node's replicas
      * @param self this node's address
      * @param verifyLastCopy completes with whether a member has read its whole replica of a group without an error
      */
-    public record Parts(
-            Groups groups,
-            Tables tables,
-            Supplier<List<Replica>> replicas,
-            String self,
-            Scheduler scheduler,
-            BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {}
-
-    private final Parts parts;
-    private final PeriodicTask task;
-
-    public GroupMover(Parts parts) {
-        this.parts = parts;
-        this.task = PeriodicTask.of("group-moves", PERIOD_MILLIS, parts.scheduler(), this::round)
+    public GroupMover(Groups groups, Tables tables, Supplier<List<Replica>> replicas, String self, Scheduler scheduler, BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {
+        this.groups = groups;
+        this.tables = tables;
+        this.replicas = replicas;
+        this.self = self;
+        this.verifyLastCopy = verifyLastCopy;
+        this.task = PeriodicTask.of("group-moves", PERIOD_MILLIS, scheduler, this::round)
                 .withLongRuns();
     }
 
@@ -74,17 +72,17 @@ public final class GroupMover implements Worker {
     }
 
     private void round() {
-        parts.replicas().get().forEach(this::poll);
+        replicas.get().forEach(this::poll);
     }
 
     private void poll(Replica replica) {
-        if (!needsStep(parts.tables().current().placement(), replica)) {
+        if (!needsStep(tables.current().placement(), replica)) {
             return;
         }
         // With a stale placement, a leader would undo a finished move.
         task.fork(
                         "group=" + replica.group(),
-                        () -> parts.tables().latest().thenCompose(latest -> step(latest.placement(), replica)))
+                        () -> tables.latest().thenCompose(latest -> step(latest.placement(), replica)))
                 .thenAccept(goOn -> {
                     if (goOn) {
                         // Take the next step immediately; see MemberChange.
@@ -150,9 +148,9 @@ public final class GroupMover implements Worker {
             return leader.removeMember(address).thenApply(removed -> true);
         }
         Member last = wanted.getFirst();
-        return parts.verifyLastCopy()
+        return verifyLastCopy
                 .apply(leader.group(), last)
-                .thenCompose(isIntact -> parts.tables().latest().thenCompose(latest -> {
+                .thenCompose(isIntact -> tables.latest().thenCompose(latest -> {
                     if (!isIntact) {
                         throw new OperationalException("the replica of " + Replica.nameOf(leader.group()) + " on "
                                 + last.host() + " must be repaired before the others are removed");
@@ -167,7 +165,7 @@ public final class GroupMover implements Worker {
 
     private MemberChange nextChange(Placement placement, Replica leader) {
         return MemberChange.next(
-                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), parts.self());
+                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), self);
     }
 
     /** Tries each candidate in turn, because the preferred one may be down and the others must not wait for it. */
@@ -191,7 +189,7 @@ public final class GroupMover implements Worker {
                 : new Command.NoteNewMembers(group, placement.change().since());
         return leader.voters()
                 .thenCompose(voters -> voters.equals(Set.copyOf(addresses(placement.voters(group))))
-                        ? parts.groups().write(Replica.CATALOGUE, arrival).thenApply(reply -> false)
+                        ? groups.write(Replica.CATALOGUE, arrival).thenApply(reply -> false)
                         : CompletableFuture.completedFuture(false));
     }
 

@@ -25,26 +25,23 @@ public final class GroupRebalancer implements Worker {
     /** A move copies a group in every zone; this limit keeps the impact on clients low. */
     private static final int MOVES_AT_ONCE = 2;
 
+    private final Groups groups;
+    private final Supplier<Placement> placement;
+    private final Supplier<GroupLoads> loads;
+    private final IntPredicate leads;
+    private final PeriodicTask task;
+
     /**
-     * The rebalancer's dependencies.
-     *
      * @param placement this node's view of the placement; the configured one until a placement has been recorded
      * @param loads the groups' load
      * @param leads whether this node leads a group
      */
-    public record Parts(
-            Groups groups,
-            Supplier<Placement> placement,
-            Supplier<GroupLoads> loads,
-            IntPredicate leads,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
-    private final PeriodicTask task;
-
-    public GroupRebalancer(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("group-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
+    public GroupRebalancer(Groups groups, Supplier<Placement> placement, Supplier<GroupLoads> loads, IntPredicate leads, Scheduler scheduler) {
+        this.groups = groups;
+        this.placement = placement;
+        this.loads = loads;
+        this.leads = leads;
+        this.task = new PeriodicTask("group-balancing", PERIOD_MILLIS, scheduler, this::round);
     }
 
     @Override
@@ -58,20 +55,20 @@ public final class GroupRebalancer implements Worker {
     }
 
     private CompletionStage<Void> round() {
-        if (!parts.leads().test(Replica.CATALOGUE)) {
+        if (!leads.test(Replica.CATALOGUE)) {
             return CompletableFuture.completedFuture(null);
         }
-        Placement placement = parts.placement().get();
+        Placement placement = this.placement.get();
         if (placement.version() == 0) {
             return report(new Command.PlacePool(
                     placement.members(), placement.cells(), placement.places().size()));
         }
-        return RebalancePlanner.next(placement, parts.loads().get(), MOVES_AT_ONCE)
+        return RebalancePlanner.next(placement, loads.get(), MOVES_AT_ONCE)
                 .map(next -> report(new Command.MoveGroup(next.group(), next.to())))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     private CompletionStage<Void> report(Command command) {
-        return parts.groups().write(Replica.CATALOGUE, command).thenApply(reply -> null);
+        return groups.write(Replica.CATALOGUE, command).thenApply(reply -> null);
     }
 }

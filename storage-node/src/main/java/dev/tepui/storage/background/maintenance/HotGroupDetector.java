@@ -32,34 +32,36 @@ public final class HotGroupDetector implements Worker {
     private static final Logger LOG = LoggerFactory.getLogger(HotGroupDetector.class);
     private static final long PERIOD_MILLIS = 60_000;
 
-    /**
-     * The detector's dependencies.
-     *
-     * @param replicas this node's replicas
-     * @param writtenHashes a sample of the hashes that a group on this node has recently written
-     * @param itemBytes the disk space of a group's items on this node
-     * @param cpus the number of CPUs of a member
-     */
-    public record Parts(
-            Groups groups,
-            Placements placements,
-            Supplier<List<Replica>> replicas,
-            IntFunction<List<Integer>> writtenHashes,
-            IntToLongFunction itemBytes,
-            LongSupplier reserveBytes,
-            int cpus,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Groups groups;
+    private final Placements placements;
+    private final Supplier<List<Replica>> replicas;
+    private final IntFunction<List<Integer>> writtenHashes;
+    private final IntToLongFunction itemBytes;
+    private final LongSupplier reserveBytes;
+    private final int cpus;
+    private final Scheduler scheduler;
     private final PeriodicTask task;
 
     // The values of the last round; rounds never overlap.
     private Map<Integer, Long> applyingNanos = Map.of();
     private long polledAtMillis;
 
-    public HotGroupDetector(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("hot-group-detection", PERIOD_MILLIS, parts.scheduler(), this::round);
+    /**
+     * @param replicas this node's replicas
+     * @param writtenHashes a sample of the hashes that a group on this node has recently written
+     * @param itemBytes the disk space of a group's items on this node
+     * @param cpus the number of CPUs of a member
+     */
+    public HotGroupDetector(Groups groups, Placements placements, Supplier<List<Replica>> replicas, IntFunction<List<Integer>> writtenHashes, IntToLongFunction itemBytes, LongSupplier reserveBytes, int cpus, Scheduler scheduler) {
+        this.groups = groups;
+        this.placements = placements;
+        this.replicas = replicas;
+        this.writtenHashes = writtenHashes;
+        this.itemBytes = itemBytes;
+        this.reserveBytes = reserveBytes;
+        this.cpus = cpus;
+        this.scheduler = scheduler;
+        this.task = new PeriodicTask("hot-group-detection", PERIOD_MILLIS, scheduler, this::round);
     }
 
     @Override
@@ -73,12 +75,12 @@ public final class HotGroupDetector implements Worker {
     }
 
     private CompletionStage<Void> round() {
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         double passedNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(1, now - polledAtMillis));
         Map<Integer, Long> before = applyingNanos;
         Map<Integer, Long> after = new HashMap<>();
         Optional<PlannedSplit> wanted = Optional.empty();
-        for (Replica replica : parts.replicas().get()) {
+        for (Replica replica : replicas.get()) {
             int group = replica.group();
             long nanos = replica.applyingNanos();
             after.put(group, nanos);
@@ -95,21 +97,21 @@ public final class HotGroupDetector implements Worker {
     }
 
     private Optional<PlannedSplit> splitIfNeeded(int group, double busy) {
-        Placement placement = parts.placements().get();
-        if (group >= placement.layout().count() || !parts.placements().supports(PoolFeature.SPLITS)) {
+        Placement placement = placements.get();
+        if (group >= placement.layout().count() || !placements.supports(PoolFeature.SPLITS)) {
             return Optional.empty();
         }
-        GroupLoad load = new GroupLoad(busy, parts.writtenHashes().apply(group));
-        return SplitPolicy.forLoad(placement, group, load, parts.cpus())
+        GroupLoad load = new GroupLoad(busy, writtenHashes.apply(group));
+        return SplitPolicy.forLoad(placement, group, load, cpus)
                 .or(() -> SplitPolicy.forSize(
                         placement,
                         group,
-                        parts.itemBytes().applyAsLong(group),
-                        parts.reserveBytes().getAsLong()));
+                        itemBytes.applyAsLong(group),
+                        reserveBytes.getAsLong()));
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {
-        return parts.groups()
+        return groups
                 .write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
                 .thenAccept(reply -> LOG.info(
                         "requested the split of a hot or large group group={} firstHash={} reply={}",

@@ -38,26 +38,24 @@ public final class PoolVersionUpgrader implements Worker {
     private static final long PERIOD_MILLIS = 500;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /**
-     * The upgrader's dependencies.
-     *
-     * @param leads whether this node leads a group
-     */
-    public record Parts(
-            Groups groups,
-            Placements placements,
-            IntPredicate leads,
-            Member self,
-            Messenger messenger,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Groups groups;
+    private final Placements placements;
+    private final IntPredicate leads;
+    private final Member self;
+    private final Messenger messenger;
     private final PeriodicTask task;
     private volatile List<String> keptBackBy = List.of();
 
-    public PoolVersionUpgrader(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("pool-version-upgrade", PERIOD_MILLIS, parts.scheduler(), this::round);
+    /**
+     * @param leads whether this node leads a group
+     */
+    public PoolVersionUpgrader(Groups groups, Placements placements, IntPredicate leads, Member self, Messenger messenger, Scheduler scheduler) {
+        this.groups = groups;
+        this.placements = placements;
+        this.leads = leads;
+        this.self = self;
+        this.messenger = messenger;
+        this.task = new PeriodicTask("pool-version-upgrade", PERIOD_MILLIS, scheduler, this::round);
     }
 
     @Override
@@ -72,7 +70,7 @@ public final class PoolVersionUpgrader implements Worker {
 
     /** Returns the pool's version state as this node sees it. */
     public VersionState state() {
-        return new VersionState(parts.placements().poolVersion(), PoolVersion.NEWEST, keptBackBy);
+        return new VersionState(placements.poolVersion(), PoolVersion.NEWEST, keptBackBy);
     }
 
     /** Registers the handler of the leader's requests for the newest supported pool version. */
@@ -87,12 +85,12 @@ public final class PoolVersionUpgrader implements Worker {
     }
 
     private CompletionStage<Void> round() {
-        if (!parts.leads().test(Replica.CATALOGUE) || parts.placements().poolVersion() >= PoolVersion.NEWEST) {
+        if (!leads.test(Replica.CATALOGUE) || placements.poolVersion() >= PoolVersion.NEWEST) {
             keptBackBy = List.of();
             return CompletableFuture.completedFuture(null);
         }
         Map<String, CompletableFuture<Integer>> responses = new TreeMap<>();
-        for (Member member : parts.placements().get().allMembers()) {
+        for (Member member : placements.get().allMembers()) {
             responses.put(member.host(), queryVersion(member).toCompletableFuture());
         }
         return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
@@ -105,10 +103,10 @@ public final class PoolVersionUpgrader implements Worker {
 
     /** Returns the newest version that a member is known to support; never fails. */
     private CompletionStage<Integer> queryVersion(Member member) {
-        if (member.equals(parts.self())) {
+        if (member.equals(self)) {
             return CompletableFuture.completedFuture(PoolVersion.NEWEST);
         }
-        return parts.messenger()
+        return messenger
                 .send(member.address(), MessageKind.NEWEST_VERSION.withoutBody(), TIMEOUT)
                 .thenApply(response -> ByteBuffer.wrap(response).getInt())
                 .exceptionally(silentOrOfTheFirstVersion -> PoolVersion.FIRST);
@@ -123,11 +121,11 @@ public final class PoolVersionUpgrader implements Worker {
                 .filter(member -> member.getValue() < PoolVersion.NEWEST)
                 .map(Map.Entry::getKey)
                 .toList());
-        if (version <= parts.placements().poolVersion()) {
+        if (version <= placements.poolVersion()) {
             return CompletableFuture.completedFuture(null);
         }
         LOG.info("raising the pool version, which all members support version={}", version);
-        return parts.groups()
+        return groups
                 .write(Replica.CATALOGUE, new Command.RaiseVersion(version))
                 .thenApply(reply -> null);
     }
@@ -137,7 +135,7 @@ public final class PoolVersionUpgrader implements Worker {
             LOG.info(
                     "pool version not raised because members run an older release or are unreachable version={}"
                             + " members={}",
-                    parts.placements().poolVersion(),
+                    placements.poolVersion(),
                     members);
         }
         keptBackBy = members;

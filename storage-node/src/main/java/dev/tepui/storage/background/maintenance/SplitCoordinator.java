@@ -56,19 +56,11 @@ public final class SplitCoordinator implements Worker {
     /** Maximum attempts per round. The next round starts over, because the leader may have changed. */
     private static final int TRIES = 250;
 
-    /**
-     * The coordinator's dependencies.
-     *
-     * @param replica returns this node's replica of a group
-     */
-    public record Parts(
-            Groups groups,
-            Placements placements,
-            Supplier<GroupLoads> loads,
-            IntFunction<Optional<Replica>> replica,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Groups groups;
+    private final Placements placements;
+    private final Supplier<GroupLoads> loads;
+    private final IntFunction<Optional<Replica>> replica;
+    private final Scheduler scheduler;
     private final PeriodicTask task;
     private final AtomicLong completedSplits = new AtomicLong();
     private volatile boolean closed;
@@ -76,9 +68,16 @@ public final class SplitCoordinator implements Worker {
     /** Why the catalogue rejected the last plan; null if it accepted it. A rejected plan is resubmitted repeatedly. */
     private volatile String obstacle;
 
-    public SplitCoordinator(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("group-splitting", PERIOD_MILLIS, parts.scheduler(), this::round);
+    /**
+     * @param replica returns this node's replica of a group
+     */
+    public SplitCoordinator(Groups groups, Placements placements, Supplier<GroupLoads> loads, IntFunction<Optional<Replica>> replica, Scheduler scheduler) {
+        this.groups = groups;
+        this.placements = placements;
+        this.loads = loads;
+        this.replica = replica;
+        this.scheduler = scheduler;
+        this.task = new PeriodicTask("group-splitting", PERIOD_MILLIS, scheduler, this::round);
     }
 
     @Override
@@ -98,17 +97,17 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> round() {
-        Placement placement = parts.placements().get();
+        Placement placement = placements.get();
         PlannedSplit planned = placement.planned();
         if (planned != null) {
             return leader(planned.group())
                     .map(leader -> performSplit(leader, planned, placement.plannedChild()))
                     .orElseGet(SplitCoordinator::nothing);
         }
-        if (!parts.placements().supports(PoolFeature.SPLITS)) {
+        if (!placements.supports(PoolFeature.SPLITS)) {
             return nothing();
         }
-        return SplitPolicy.forCells(placement, parts.loads().get())
+        return SplitPolicy.forCells(placement, loads.get())
                 .filter(wanted -> leader(wanted.group())
                         .filter(Replica::isLeaderWithAllVoters)
                         .isPresent())
@@ -117,7 +116,7 @@ public final class SplitCoordinator implements Worker {
     }
 
     private Optional<Replica> leader(int group) {
-        return parts.replica().apply(group).filter(Replica::isLeader);
+        return this.replica.apply(group).filter(Replica::isLeader);
     }
 
     private static CompletionStage<Void> nothing() {
@@ -125,7 +124,7 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {
-        return parts.groups()
+        return groups
                 .write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
                 .thenAccept(reply -> {
                     String reason = reply instanceof Reply.Rejected rejected ? rejected.message() : null;
@@ -141,8 +140,8 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> performSplit(Replica leader, PlannedSplit planned, int child) {
-        CompletionStage<Void> prepared = parts.placements().supports(PoolFeature.PREPARED_SPLITS)
-                ? prepare(planned, child, parts.scheduler().nowMillis() + PREPARATION_MILLIS)
+        CompletionStage<Void> prepared = placements.supports(PoolFeature.PREPARED_SPLITS)
+                ? prepare(planned, child, scheduler.nowMillis() + PREPARATION_MILLIS)
                 : nothing();
         return prepared.thenCompose(done -> split(leader, planned, child, 0)).thenCompose(at -> {
             Split split = new Split(planned.group(), child, planned.firstHash(), at.index(), at.atMillis());
@@ -152,13 +151,13 @@ public final class SplitCoordinator implements Worker {
 
     /** Sends one step at a time, so that a client's write waits for at most one. */
     private CompletionStage<Void> prepare(PlannedSplit planned, int child, long endMillis) {
-        return parts.groups()
+        return groups
                 .write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
                 .thenCompose(reply -> reply instanceof Reply.Done
                                 || closed
-                                || parts.scheduler().nowMillis() >= endMillis
+                                || scheduler.nowMillis() >= endMillis
                         ? nothing()
-                        : parts.scheduler().after(1).thenCompose(over -> prepare(planned, child, endMillis)));
+                        : scheduler.after(1).thenCompose(over -> prepare(planned, child, endMillis)));
     }
 
     /**
@@ -167,7 +166,7 @@ public final class SplitCoordinator implements Worker {
      */
     private CompletionStage<Reply.SplitAt> split(Replica leader, PlannedSplit planned, int child, int tries) {
         return leader.identities()
-                .thenCompose(voters -> parts.groups()
+                .thenCompose(voters -> groups
                         .write(planned.group(), new Command.SplitGroup(child, planned.firstHash(), voters)))
                 .thenCompose(reply -> {
                     if (reply instanceof Reply.SplitAt at) {
@@ -176,7 +175,7 @@ public final class SplitCoordinator implements Worker {
                     if (closed || tries >= TRIES) {
                         throw new OperationalException("group " + planned.group() + " cannot be split yet: " + reply);
                     }
-                    return parts.scheduler()
+                    return scheduler
                             .after(PAUSE_MILLIS)
                             .thenCompose(over -> split(leader, planned, child, tries + 1));
                 });
@@ -188,16 +187,16 @@ public final class SplitCoordinator implements Worker {
      * group.
      */
     private CompletionStage<Void> awaitNewGroup(int child, int tries) {
-        Optional<Replica> replica = parts.replica().apply(child);
+        Optional<Replica> replica = this.replica.apply(child);
         if (replica.isEmpty() && !closed && tries < TRIES) {
-            return parts.scheduler().after(PAUSE_MILLIS).thenCompose(over -> awaitNewGroup(child, tries + 1));
+            return scheduler.after(PAUSE_MILLIS).thenCompose(over -> awaitNewGroup(child, tries + 1));
         }
         replica.filter(own -> own.leader().isEmpty()).ifPresent(own -> own.campaign(Replica.Creation.SPLIT));
-        return parts.groups().read(child, new Read.GetTime(1), true).thenAccept(response -> {});
+        return groups.read(child, new Read.GetTime(1), true).thenAccept(response -> {});
     }
 
     private CompletionStage<Void> finish(Split split) {
-        return parts.groups()
+        return groups
                 .write(Replica.CATALOGUE, new Command.FinishSplit(split))
                 .thenAccept(reply -> {
                     if (!(reply instanceof Reply.Done)) {

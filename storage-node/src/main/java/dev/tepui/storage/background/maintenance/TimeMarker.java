@@ -28,20 +28,10 @@ public final class TimeMarker implements Worker {
      */
     private static final long POLL_MILLIS = 50;
 
-    /**
-     * The marker's dependencies.
-     *
-     * @param leads whether this node leads a group
-     */
-    public record Parts(
-            Groups groups,
-            Supplier<Catalogue> catalogue,
-            IntPredicate leads,
-            PoolTime poolTime,
-            PoolVersion poolVersion,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Groups groups;
+    private final IntPredicate leads;
+    private final PoolTime poolTime;
+    private final PoolVersion poolVersion;
     private final PeriodicTask task;
     private final CatalogueView<Boolean> hasArchives;
 
@@ -50,13 +40,19 @@ public final class TimeMarker implements Worker {
     private boolean archiving;
     private long lastRunMillis;
 
-    public TimeMarker(Parts parts) {
-        this.parts = parts;
+    /**
+     * @param leads whether this node leads a group
+     */
+    public TimeMarker(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, PoolTime poolTime, PoolVersion poolVersion, Scheduler scheduler) {
+        this.groups = groups;
+        this.leads = leads;
+        this.poolTime = poolTime;
+        this.poolVersion = poolVersion;
         this.hasArchives = new CatalogueView<>(
-                parts.catalogue(),
-                catalogue -> catalogue.allTables().stream()
+                catalogue,
+                known -> known.allTables().stream()
                         .anyMatch(table -> !table.consumers().archives().all().isEmpty()));
-        this.task = PeriodicTask.of("time-marking", SECOND_MILLIS, parts.scheduler(), this::round)
+        this.task = PeriodicTask.of("time-marking", SECOND_MILLIS, scheduler, this::round)
                 .withDelay(this::delayMillis);
     }
 
@@ -71,7 +67,7 @@ public final class TimeMarker implements Worker {
     }
 
     private void round() {
-        lastRunMillis = parts.poolTime().millis().orElse(0);
+        lastRunMillis = poolTime.millis().orElse(0);
         if (lastRunMillis > 0 && refreshAndCheckEnabled()) {
             markAll(lastRunMillis - lastRunMillis % SECOND_MILLIS);
         }
@@ -84,13 +80,13 @@ public final class TimeMarker implements Worker {
 
     private boolean refreshAndCheckEnabled() {
         archiving = hasArchives.get();
-        return archiving && parts.poolVersion().supports(PoolFeature.BACKUPS);
+        return archiving && poolVersion.supports(PoolFeature.BACKUPS);
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */
     private void markAll(long second) {
-        for (int group = 0; group < parts.groups().count(); group++) {
-            if (!parts.leads().test(group)) {
+        for (int group = 0; group < groups.count(); group++) {
+            if (!leads.test(group)) {
                 marked.remove(group);
             } else if (!Long.valueOf(second).equals(marked.get(group))) {
                 mark(group, second);
@@ -101,7 +97,7 @@ public final class TimeMarker implements Worker {
     private void mark(int group, long second) {
         task.fork("group=" + group, () -> {
             marked.put(group, second);
-            return parts.groups().write(group, new Command.MarkTime(second));
+            return groups.write(group, new Command.MarkTime(second));
         });
     }
 }

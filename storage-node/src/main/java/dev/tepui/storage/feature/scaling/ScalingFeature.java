@@ -35,14 +35,14 @@ public final class ScalingFeature {
         Provisioning provisioning = core.operations().environment().provisioning();
         core.operations().add(ScalingOperations.of(targets, provisioning, core.region(), pool.clock(), ids));
         core.work()
-                .add(new TableAutoscaler(new TableAutoscaler.Parts(
+                .add(new TableAutoscaler(
                         pool.tables(),
                         targets,
                         pool.consumption(),
                         () -> pool.leadsWithTime(Replica.CATALOGUE),
                         pool.clock(),
                         ids,
-                        core.runner())));
+                        core.runner()));
         core.admin().tableStates().add(ScalingFeature::describe);
     }
 

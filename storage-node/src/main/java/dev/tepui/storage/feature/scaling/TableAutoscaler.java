@@ -42,22 +42,6 @@ public final class TableAutoscaler implements Worker {
     private static final double MINUTE_SECONDS = 60;
     private static final long STAY_MILLIS = ScalingDecision.SHRINKS_AFTER * 60_000L;
 
-    /**
-     * The autoscaler's dependencies.
-     *
-     * @param consumption the consumed capacity, known to this node while it leads
-     * @param leads whether this node leads the catalogue
-     * @param ids generates activity IDs
-     */
-    public record Parts(
-            Tables tables,
-            ScalableTargets targets,
-            Consumption consumption,
-            BooleanSupplier leads,
-            PoolTime poolTime,
-            Supplier<UUID> ids,
-            Scheduler scheduler) {}
-
     /** The next due time of a target's scheduled actions; valid while the target is unchanged. */
     private record Due(ScalableTarget target, long atMillis) {}
 
@@ -68,7 +52,12 @@ public final class TableAutoscaler implements Worker {
         }
     }
 
-    private final Parts parts;
+    private final Tables tables;
+    private final ScalableTargets targets;
+    private final Consumption consumption;
+    private final BooleanSupplier leads;
+    private final PoolTime poolTime;
+    private final Supplier<UUID> ids;
     private final PeriodicTask task;
 
     /**
@@ -83,9 +72,19 @@ public final class TableAutoscaler implements Worker {
      */
     private final Map<ScalableDimension, Provisioned> provisioned = new ConcurrentHashMap<>();
 
-    public TableAutoscaler(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("table-autoscaling", PERIOD_MILLIS, parts.scheduler(), this::round);
+    /**
+     * @param consumption the consumed capacity, known to this node while it leads
+     * @param leads whether this node leads the catalogue
+     * @param ids generates activity IDs
+     */
+    public TableAutoscaler(Tables tables, ScalableTargets targets, Consumption consumption, BooleanSupplier leads, PoolTime poolTime, Supplier<UUID> ids, Scheduler scheduler) {
+        this.tables = tables;
+        this.targets = targets;
+        this.consumption = consumption;
+        this.leads = leads;
+        this.poolTime = poolTime;
+        this.ids = ids;
+        this.task = new PeriodicTask("table-autoscaling", PERIOD_MILLIS, scheduler, this::round);
     }
 
     @Override
@@ -99,13 +98,13 @@ public final class TableAutoscaler implements Worker {
     }
 
     private CompletionStage<Void> round() {
-        if (!parts.leads().getAsBoolean() || parts.targets().unavailableReason() != null) {
+        if (!leads.getAsBoolean() || targets.unavailableReason() != null) {
             due.clear();
             provisioned.clear();
             return CompletableFuture.completedFuture(null);
         }
-        long now = parts.poolTime().timestampMillis();
-        Catalogue catalogue = parts.tables().current();
+        long now = poolTime.timestampMillis();
+        Catalogue catalogue = tables.current();
         due.values()
                 .removeIf(known -> catalogue.scaling().get(known.target().of().text()) != known.target());
         provisioned.keySet().removeIf(of -> !catalogue.scaling().containsKey(of.text()));
@@ -130,7 +129,7 @@ public final class TableAutoscaler implements Worker {
 
     /** Applies the scheduled actions that are due, and completes with the updated target. */
     private CompletionStage<ScalableTarget> applyScheduledActions(ScalableTarget target, long now) {
-        return parts.targets().change(target.of(), (catalogue, before) -> {
+        return targets.change(target.of(), (catalogue, before) -> {
             ScalableTarget after = before;
             for (DueAction action : before == null ? List.<DueAction>of() : DueAction.of(before, now)) {
                 after = after.after(action.action(), action.atMillis());
@@ -147,7 +146,7 @@ public final class TableAutoscaler implements Worker {
 
     private Activity activity(DueAction action, String what, long now) {
         return new Activity(
-                parts.ids().get().toString(),
+                ids.get().toString(),
                 now,
                 now,
                 "scheduled action name " + action.action().name() + " was triggered",
@@ -168,7 +167,7 @@ public final class TableAutoscaler implements Worker {
         }
         Provisioned there = provisioned.merge(of, new Provisioned(units, now), Provisioned::then);
         long staysUntil = there.sinceMillis() + STAY_MILLIS;
-        List<Double> wanted = parts.consumption().lastMinutes(of).stream()
+        List<Double> wanted = consumption.lastMinutes(of).stream()
                 .map(minute -> minute.requestedUnits() / MINUTE_SECONDS)
                 .toList();
         return ScalingDecision.of(target, units, wanted, now)
@@ -182,7 +181,7 @@ public final class TableAutoscaler implements Worker {
         ScalingDecision scaling = step.scaling();
         Throughput wanted =
                 of.units() == Units.READ ? new Throughput(scaling.units(), 0) : new Throughput(0, scaling.units());
-        return parts.tables()
+        return tables
                 .pinnedTo(table)
                 .change(of.table(), TableChange.ofUnits(of.index(), wanted))
                 .thenCompose(reply -> recordActivity(
@@ -196,9 +195,9 @@ public final class TableAutoscaler implements Worker {
         String what = step.of().units().displayName().toLowerCase(Locale.ROOT) + " capacity units to "
                 + step.scaling().units() + ".";
         return new Activity(
-                parts.ids().get().toString(),
+                ids.get().toString(),
                 now,
-                parts.poolTime().timestampMillis(),
+                poolTime.timestampMillis(),
                 step.scaling().cause(),
                 "Setting " + what,
                 rejectionOrNull == null,
@@ -211,7 +210,7 @@ public final class TableAutoscaler implements Worker {
 
     /** Records an activity. Repeated identical failures are recorded once. */
     private CompletionStage<Void> recordActivity(ScalableDimension of, Activity activity) {
-        return parts.targets()
+        return targets
                 .change(
                         of,
                         (catalogue, before) ->

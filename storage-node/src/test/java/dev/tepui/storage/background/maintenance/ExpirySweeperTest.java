@@ -35,14 +35,14 @@ class ExpirySweeperTest {
     @BeforeEach
     void create() {
         create("sessions");
-        sweeping = new ExpirySweeper(new ExpirySweeper.Parts(
+        sweeping = new ExpirySweeper(
                 pool,
                 pool::current,
                 group -> leads.test(group),
                 new FakePoolTime(this::poolMillis),
                 new BackgroundRunner(time),
                 Long.MAX_VALUE,
-                this::deleted));
+                this::deleted);
         sweeping.start();
     }
 

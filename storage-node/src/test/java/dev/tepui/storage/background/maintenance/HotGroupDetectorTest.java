@@ -36,7 +36,7 @@ class HotGroupDetectorTest {
                 new FakeGroup(0, time, Seed.random(HotGroupDetectorTest.class), new Faults(), command -> command);
         group.members().add("a0");
         group.lead("a0");
-        HotGroupDetector busy = new HotGroupDetector(new HotGroupDetector.Parts(
+        HotGroupDetector busy = new HotGroupDetector(
                 pool,
                 placements,
                 () -> List.of(group.at("a0")),
@@ -44,7 +44,7 @@ class HotGroupDetectorTest {
                 of -> itemBytes,
                 () -> 32L << 30,
                 4,
-                time));
+                time);
         busy.start();
         for (int minute = 0; minute < minutes; minute++) {
             time.pass(60_000);

@@ -29,13 +29,13 @@ class PoolVersionUpgraderTest {
 
     private PoolVersionUpgrader start(MemberList members) {
         placements = new Placements(Placement.initial(members, 4));
-        PoolVersionUpgrader rise = new PoolVersionUpgrader(new PoolVersionUpgrader.Parts(
+        PoolVersionUpgrader rise = new PoolVersionUpgrader(
                 pool,
                 placements,
                 group -> leads,
                 members.members().getFirst(),
                 network.at(members.members().getFirst().address()),
-                time));
+                time);
         members.members().forEach(member -> upgrade(member.host(), rise));
         rise.start();
         return rise;

@@ -88,12 +88,12 @@ class SplitCoordinatorTest {
         pool.split(0, 0x8000);
         parent.members().addAll(List.of("a0", "b0", "c0"));
         parent.lead("a0");
-        SplitCoordinator splitting = new SplitCoordinator(new SplitCoordinator.Parts(
+        SplitCoordinator splitting = new SplitCoordinator(
                 groups,
                 placements,
                 () -> GroupLoads.NONE,
                 group -> group == 0 ? Optional.of(parent.at("a0")) : Optional.empty(),
-                time));
+                time);
         splitting.start();
         time.pass(patienceMillis);
         splitting.close();

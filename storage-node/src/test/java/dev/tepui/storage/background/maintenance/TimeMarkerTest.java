@@ -61,14 +61,14 @@ class TimeMarkerTest {
     private boolean responses = true;
 
     private TimeMarker start() {
-        TimeMarker marking = new TimeMarker(new TimeMarker.Parts(
+        TimeMarker marking = new TimeMarker(
                 new Marked(),
                 () -> new Catalogue(1, new TreeMap<>(Map.of("orders", table))),
                 group -> led.contains(group),
                 new FakePoolTime(
                         () -> clockIsKnown ? OptionalLong.of(BEGIN + time.nowMillis() - began) : OptionalLong.empty()),
                 () -> version,
-                time));
+                time);
         marking.start();
         return marking;
     }

@@ -74,14 +74,14 @@ class TableAutoscalerTest {
     }
 
     private TableAutoscaler start() {
-        TableAutoscaler scaling = new TableAutoscaler(new TableAutoscaler.Parts(
+        TableAutoscaler scaling = new TableAutoscaler(
                 pool,
                 new ScalableTargets(pool, pool, () -> version),
                 of -> consumed.getOrDefault(of, List.of()),
                 () -> leads,
                 FakePoolTime.of(time::nowMillis),
                 () -> new UUID(0, time.nowMillis()),
-                time));
+                time);
         scaling.start();
         return scaling;
     }

@@ -52,7 +52,7 @@ public record ImportExportContext(
                         () -> model.get().input("ExportTableToPointInTime"),
                         pool.clock()),
                 Job.Import.class,
-                new ImportJob(new ImportJob.Parts(
+                new ImportJob(
                         pool.groups(),
                         runner,
                         pool.tables(),
@@ -63,6 +63,6 @@ public record ImportExportContext(
                                 provisioning,
                                 region,
                                 runner.machine().random()),
-                        model)));
+                        model));
     }
 }

@@ -33,19 +33,6 @@ import org.slf4j.LoggerFactory;
  * during the import do not affect the others.
  */
 final class ImportJob implements JobWork {
-    /**
-     * The job's dependencies.
-     *
-     * @param model the API model, loaded with all operations of this version; it may not be available immediately
-     */
-    record Parts(
-            Groups groups,
-            BackgroundRunner runner,
-            Tables tables,
-            ObjectStores stores,
-            ImportTableCreator newTable,
-            Supplier<ApiModel> model) {}
-
     /** The prefix of error reports. Objects under it are never imported. */
     static final String REPORTS = "tepui-import-errors/";
 
@@ -53,10 +40,23 @@ final class ImportJob implements JobWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportJob.class);
 
-    private final Parts parts;
+    private final Groups groups;
+    private final BackgroundRunner runner;
+    private final Tables tables;
+    private final ObjectStores stores;
+    private final ImportTableCreator newTable;
+    private final Supplier<ApiModel> model;
 
-    ImportJob(Parts parts) {
-        this.parts = parts;
+    /**
+     * @param model the API model, loaded with all operations of this version; it may not be available immediately
+     */
+    ImportJob(Groups groups, BackgroundRunner runner, Tables tables, ObjectStores stores, ImportTableCreator newTable, Supplier<ApiModel> model) {
+        this.groups = groups;
+        this.runner = runner;
+        this.tables = tables;
+        this.stores = stores;
+        this.newTable = newTable;
+        this.model = model;
     }
 
     @Override
@@ -68,22 +68,22 @@ final class ImportJob implements JobWork {
     public Job.Counts run(Job job, int part) throws InterruptedException {
         Job.Import files = (Job.Import) job.work();
         ImportRequest wanted = parseRequest(job);
-        ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
+        ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
         List<String> names = names(job, part, bucket, wanted);
         int number = files.table() == 0
-                ? parts.newTable()
+                ? newTable
                         .create(
                                 job,
                                 wanted.table()
                                         .withName(job.account()
                                                 .qualify(wanted.table().name())))
                 : files.table();
-        Table table = parts.tables().current().tables().values().stream()
+        Table table = tables.current().tables().values().stream()
                 .filter(one -> one.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new JobFailedException("TableNotFound", "The table has been deleted", null));
-        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(parts.groups(), parts.runner(), table);
-        ImportErrors errors = new ImportErrors(wanted.bucket(), parts.newTable().importArn(job, table.name()));
+        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(groups, runner, table);
+        ImportErrors errors = new ImportErrors(wanted.bucket(), newTable.importArn(job, table.name()));
         FileImport items = new FileImport(wanted, table, loader, errors);
         for (String name : names) {
             items.read(bucket, name);
@@ -96,8 +96,8 @@ final class ImportJob implements JobWork {
     private ImportRequest parseRequest(Job job) {
         byte[] request = ((Job.Import) job.work()).request().getBytes(StandardCharsets.UTF_8);
         return ImportRequest.of(
-                RequestReader.read(parts.model().get().input("ImportTable"), request),
-                parts.model().get());
+                RequestReader.read(model.get().input("ImportTable"), request),
+                model.get());
     }
 
     /** The folder of error reports, inside the location that the pool or the tenant is confined to. */
@@ -105,7 +105,7 @@ final class ImportJob implements JobWork {
         String prefix = wanted.prefix();
         String folder = job.account().isTenant()
                 ? prefix.substring(0, prefix.lastIndexOf('/') + 1)
-                : parts.stores().allowedPrefix(wanted.bucket(), prefix);
+                : stores.allowedPrefix(wanted.bucket(), prefix);
         return folder + REPORTS;
     }
 
@@ -169,7 +169,7 @@ final class ImportJob implements JobWork {
     /** Other members have run the parts, so the error comes from their reports. Empty if none is readable. */
     private String firstError(Job job) {
         ImportRequest wanted = parseRequest(job);
-        ObjectStore bucket = new UserBucket(wanted.bucket(), parts.stores());
+        ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
         try {
             List<String> reports = new ArrayList<>();
             bucket.list(reports(job, wanted) + job.id() + "/", entry -> reports.add(entry.name()));

@@ -32,22 +32,12 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     private static final long POLL_MILLIS = 1_000;
     private static final long HANDSHAKE_MILLIS = 5_000;
 
-    /**
-     * The dependencies of the client.
-     *
-     * @param here the region of this pool
-     * @param peers the current peer regions
-     * @param key presents this region's current certificate
-     */
-    public record Parts(
-            Vertx vertx,
-            Scheduler scheduler,
-            String here,
-            Supplier<RegionPeers> peers,
-            X509ExtendedKeyManager key,
-            PoolTime poolTime) {}
-
-    private final Parts parts;
+    private final Vertx vertx;
+    private final Scheduler scheduler;
+    private final String here;
+    private final Supplier<RegionPeers> peers;
+    private final X509ExtendedKeyManager key;
+    private final PoolTime poolTime;
     private final Map<String, RegionConnection> connections = new ConcurrentHashMap<>();
     private final Map<String, RegionContact> contacts = new ConcurrentHashMap<>();
 
@@ -56,10 +46,21 @@ public final class RegionClient implements RegionLink, AutoCloseable {
 
     private final PeriodicTask task;
 
-    /** Opens no connection before {@link #start} or the first call. */
-    public RegionClient(Parts parts) {
-        this.parts = parts;
-        this.task = PeriodicTask.of("region-reachability", POLL_MILLIS, parts.scheduler(), this::checkAll);
+    /**
+     * Opens no connection before {@link #start} or the first call.
+     *
+     * @param here the region of this pool
+     * @param peers the current peer regions
+     * @param key presents this region's current certificate
+     */
+    public RegionClient(Vertx vertx, Scheduler scheduler, String here, Supplier<RegionPeers> peers, X509ExtendedKeyManager key, PoolTime poolTime) {
+        this.vertx = vertx;
+        this.scheduler = scheduler;
+        this.here = here;
+        this.peers = peers;
+        this.key = key;
+        this.poolTime = poolTime;
+        this.task = PeriodicTask.of("region-reachability", POLL_MILLIS, scheduler, this::checkAll);
     }
 
     /** Starts monitoring which regions are reachable. */
@@ -81,13 +82,13 @@ public final class RegionClient implements RegionLink, AutoCloseable {
             return;
         }
         RegionContact before = contact(region);
-        long askedAt = parts.scheduler().nowMillis();
+        long askedAt = scheduler.nowMillis();
         connection(region)
                 .ask(HttpMethod.GET, RegionServer.TIME, null, HANDSHAKE_MILLIS)
                 .thenApply(RegionJson::time)
                 .whenComplete((theirs, failure) -> {
                     pollsInFlight.remove(region);
-                    long travelled = (parts.scheduler().nowMillis() - askedAt) / 2;
+                    long travelled = (scheduler.nowMillis() - askedAt) / 2;
                     contacts.put(
                             region,
                             failure == null
@@ -107,7 +108,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     }
 
     private Long ahead(OptionalLong theirs, long travelledMillis, Long before) {
-        OptionalLong ours = parts.poolTime().millis();
+        OptionalLong ours = poolTime.millis();
         return theirs.isEmpty() || ours.isEmpty()
                 ? before
                 : Long.valueOf(theirs.getAsLong() + travelledMillis - ours.getAsLong());
@@ -120,17 +121,17 @@ public final class RegionClient implements RegionLink, AutoCloseable {
 
     private RegionConnection connection(String region) {
         return connections.computeIfAbsent(
-                region, name -> new RegionConnection(parts.vertx(), parts.here(), name, parts.peers(), parts.key()));
+                region, name -> new RegionConnection(vertx, here, name, peers, key));
     }
 
     @Override
     public String here() {
-        return parts.here();
+        return here;
     }
 
     @Override
     public List<String> others() {
-        return parts.peers().get().regions();
+        return peers.get().regions();
     }
 
     @Override

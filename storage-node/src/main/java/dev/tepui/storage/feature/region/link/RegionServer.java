@@ -80,24 +80,6 @@ public final class RegionServer {
 
     private static final String OWNER = "tepui.region";
 
-    /**
-     * The server's dependencies.
-     *
-     * @param peers the current peer regions
-     * @param key presents this region's current certificate to them
-     * @param items applies a batch that another region has sent
-     * @param requests executes an API request from a client in another region
-     * @param executor runs slow work, such as decoding items
-     */
-    public record Parts(
-            Supplier<RegionPeers> peers,
-            X509ExtendedKeyManager key,
-            PoolTime poolTime,
-            RegionHost host,
-            BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items,
-            Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests,
-            Executor executor) {}
-
     /** The region that a connection was authenticated as, and the peer list used for that. */
     private record AuthenticatedPeer(RegionPeers peers, String region) {}
 
@@ -108,15 +90,35 @@ public final class RegionServer {
         }
     }
 
-    private final Parts parts;
+    private final Supplier<RegionPeers> peers;
+    private final X509ExtendedKeyManager key;
+    private final PoolTime poolTime;
+    private final RegionHost host;
+    private final BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items;
+    private final Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests;
+    private final Executor executor;
     private final AsyncSemaphore batchPermits;
     private final AtomicInteger connections = new AtomicInteger();
     private HttpServer server;
 
-    /** Creates the server; {@link #start} starts listening. */
-    public RegionServer(Parts parts) {
-        this.parts = parts;
-        this.batchPermits = new AsyncSemaphore(BATCHES_AT_ONCE, parts.executor());
+    /**
+     * Creates the server; {@link #start} starts listening.
+     *
+     * @param peers the current peer regions
+     * @param key presents this region's current certificate to them
+     * @param items applies a batch that another region has sent
+     * @param requests executes an API request from a client in another region
+     * @param executor runs slow work, such as decoding items
+     */
+    public RegionServer(Supplier<RegionPeers> peers, X509ExtendedKeyManager key, PoolTime poolTime, RegionHost host, BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items, Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests, Executor executor) {
+        this.peers = peers;
+        this.key = key;
+        this.poolTime = poolTime;
+        this.host = host;
+        this.items = items;
+        this.requests = requests;
+        this.executor = executor;
+        this.batchPermits = new AsyncSemaphore(BATCHES_AT_ONCE, executor);
     }
 
     /** Starts listening and completes with the port. */
@@ -129,8 +131,8 @@ public final class RegionServer {
                         .setUseAlpn(false)
                         .setEnabledSecureTransportProtocols(Set.of("TLSv1.3", "TLSv1.2"))
                         .setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true))
-                        .setKeyCertOptions(KeyCertOptions.wrap(parts.key()))
-                        .setTrustOptions(TrustOptions.wrap(new PeerTrust(parts.peers())))
+                        .setKeyCertOptions(KeyCertOptions.wrap(key))
+                        .setTrustOptions(TrustOptions.wrap(new PeerTrust(this.peers)))
                         .setClientAuth(ClientAuth.REQUIRED)
                         .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
                         .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS))
@@ -169,7 +171,7 @@ public final class RegionServer {
 
     /** A region that has been removed from the peers is denied, even on an existing connection. */
     private String authenticate(SSLSession session) {
-        RegionPeers peers = parts.peers().get();
+        RegionPeers peers = this.peers.get();
         if (session.getValue(OWNER) instanceof AuthenticatedPeer known && known.peers() == peers) {
             return known.region();
         }
@@ -189,35 +191,35 @@ public final class RegionServer {
         return switch (request.method().name() + " " + request.path()) {
             case "GET " + TIME ->
                 CompletableFuture.completedFuture(
-                        RegionJson.write(parts.poolTime().millis()));
+                        RegionJson.write(poolTime.millis()));
             case "POST " + ITEMS -> items(request, region);
             case "POST " + HANDSHAKE ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> parts.host().handleHandshake(from(region, RegionJson.handshake(body))),
-                                parts.executor())
+                                body -> this.host.handleHandshake(from(region, RegionJson.handshake(body))),
+                                executor)
                         .thenApply(RegionJson::write);
             case "POST " + DEMAND ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> parts.host().handleRequest(region, RegionJson.request(body)), parts.executor())
+                                body -> this.host.handleRequest(region, RegionJson.request(body)), executor)
                         .thenApply(RegionJson::write);
             case "POST " + ANTI_ENTROPY ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> parts.host()
+                                body -> this.host
                                         .handleAntiEntropyQuery(region, AntiEntropyCodec.decode(body.getBytes())),
-                                parts.executor())
+                                executor)
                         .thenApply(AntiEntropyCodec::encode);
             case "POST " + REQUEST ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> parts.requests().apply(ForwardedRequestJson.decodeRequest(body)),
-                                parts.executor())
+                                body -> requests.apply(ForwardedRequestJson.decodeRequest(body)),
+                                executor)
                         .thenApply(ForwardedRequestJson::encodeResponse);
             default -> throw new IllegalArgumentException("this release does not support the path " + request.path());
         };
@@ -238,8 +240,8 @@ public final class RegionServer {
             request.resume();
             return body.toCompletionStage()
                     .thenComposeAsync(
-                            bytes -> parts.items().apply(region, ItemBatchCodec.decode(bytes.getBytes())),
-                            parts.executor())
+                            bytes -> items.apply(region, ItemBatchCodec.decode(bytes.getBytes())),
+                            executor)
                     .thenApply(RegionJson::write);
         });
     }

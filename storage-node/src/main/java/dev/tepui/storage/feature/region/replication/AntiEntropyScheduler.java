@@ -46,46 +46,50 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     private static final long SETTLING_MAX_MILLIS = 10_000;
     private static final long POLL_MAX_MILLIS = 5_000;
 
-    /**
-     * The scheduler's dependencies.
-     *
-     * @param leads whether this node leads the catalogue
-     * @param periodMillis the interval between runs for each table
-     * @param peerVersions the pool version that a region has announced; empty until it has responded
-     */
-    public record Parts(
-            Groups groups,
-            Tables tables,
-            BooleanSupplier leads,
-            RegionLink link,
-            PoolTime poolTime,
-            RegionObserver observer,
-            BackgroundRunner runner,
-            long periodMillis,
-            Function<String, OptionalInt> peerVersions) {}
-
-    private final Parts parts;
+    private final Groups groups;
+    private final Tables tables;
+    private final BooleanSupplier leads;
+    private final RegionLink link;
+    private final PoolTime poolTime;
+    private final RegionObserver observer;
+    private final BackgroundRunner runner;
+    private final long periodMillis;
+    private final Function<String, OptionalInt> peerVersions;
     private final Waiter waiter = new BlockingWaiter();
     private final PeriodicTask task;
 
     /** The earliest time of each table's next run, by table number. Accessed only by rounds. */
     private final Map<Integer, Long> next = new HashMap<>();
 
-    /** Creates the worker; {@link #start} starts it. */
-    public AntiEntropyScheduler(Parts parts) {
-        this.parts = parts;
-        Executor executor = parts.runner().lane("anti-entropy", 1);
+    /**
+     * Creates the worker; {@link #start} starts it.
+     *
+     * @param leads whether this node leads the catalogue
+     * @param periodMillis the interval between runs for each table
+     * @param peerVersions the pool version that a region has announced; empty until it has responded
+     */
+    public AntiEntropyScheduler(Groups groups, Tables tables, BooleanSupplier leads, RegionLink link, PoolTime poolTime, RegionObserver observer, BackgroundRunner runner, long periodMillis, Function<String, OptionalInt> peerVersions) {
+        this.groups = groups;
+        this.tables = tables;
+        this.leads = leads;
+        this.link = link;
+        this.poolTime = poolTime;
+        this.observer = observer;
+        this.runner = runner;
+        this.periodMillis = periodMillis;
+        this.peerVersions = peerVersions;
+        Executor executor = runner.lane("anti-entropy", 1);
         this.task = new PeriodicTask(
                         "region-anti-entropy",
-                        Math.min(POLL_MAX_MILLIS, parts.periodMillis()),
-                        parts.runner(),
+                        Math.min(POLL_MAX_MILLIS, periodMillis),
+                        runner,
                         () -> CompletableFuture.runAsync(this::round, executor))
                 .withLongRuns();
     }
 
     /** Starts the task, unless the pool has no other regions. */
     public void start() {
-        if (parts.link().here() != null) {
+        if (link.here() != null) {
             task.start();
         }
     }
@@ -97,11 +101,11 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     }
 
     private void round() {
-        for (String name : parts.tables().current().tables().keySet()) {
+        for (String name : tables.current().tables().keySet()) {
             // Read the table again, because the previous table's run may have taken hours.
-            Table table = parts.tables().current().get(name);
-            OptionalLong now = parts.poolTime().millis();
-            if (!parts.leads().getAsBoolean()) {
+            Table table = tables.current().get(name);
+            OptionalLong now = poolTime.millis();
+            if (!leads.getAsBoolean()) {
                 next.clear();
             } else if (table != null && now.isPresent()) {
                 poll(table, now.getAsLong());
@@ -113,32 +117,32 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         TableReplicas replicas = table.consumers().replicas();
         List<TableReplica> ready = replicas.receiving().stream()
                 .filter(TableReplica::isCopied)
-                .filter(other -> parts.link().contact(other.region()).reachable())
-                .filter(other -> parts.peerVersions().apply(other.region()).isPresent())
+                .filter(other -> link.contact(other.region()).reachable())
+                .filter(other -> peerVersions.apply(other.region()).isPresent())
                 .toList();
-        long before = nowMillis - Math.min(QUIET_MAX_MILLIS, parts.periodMillis());
+        long before = nowMillis - Math.min(QUIET_MAX_MILLIS, periodMillis);
         if (replicas.desiredVersioning() != null
                 && next.getOrDefault(table.number(), 0L) <= nowMillis
                 && replicas.watermark()
                         .isDue(
                                 before,
-                                parts.periodMillis(),
+                                periodMillis,
                                 TableReplicas.tableIds(replicas.joined()),
                                 TableReplicas.tableIds(ready))) {
             // Keeps a table that never converges from using all the time.
-            next.put(table.number(), nowMillis + parts.periodMillis() / 10);
+            next.put(table.number(), nowMillis + periodMillis / 10);
             compare(table, ready, before);
         }
     }
 
     private void compare(Table table, List<TableReplica> ready, long beforeMillis) {
-        int version = parts.tables().current().poolVersion();
+        int version = tables.current().poolVersion();
         Set<String> withDigests = ready.stream()
                 .map(TableReplica::region)
                 .filter(region -> PoolFeature.REGION_DIGESTS.isIn(
-                        Math.min(version, parts.peerVersions().apply(region).orElse(0))))
+                        Math.min(version, peerVersions.apply(region).orElse(0))))
                 .collect(Collectors.toSet());
-        AntiEntropyRun.Parts with = new AntiEntropyRun.Parts(parts.groups(), parts.link(), waiter, withDigests);
+        AntiEntropyRun.Parts with = new AntiEntropyRun.Parts(groups, link, waiter, withDigests);
         Map<String, Long> missing = new AntiEntropyRun(with, table, beforeMillis).run(ready);
         for (TableReplica other : ready) {
             long items = missing.getOrDefault(other.tableId(), 0L);
@@ -148,7 +152,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
                         table.name(),
                         other.region(),
                         items);
-                parts.observer().repaired(other.region(), items);
+                observer.repaired(other.region(), items);
             }
         }
         recordResult(table, beforeMillis, missing);
@@ -158,14 +162,14 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     private void recordResult(Table compared, long beforeMillis, Map<String, Long> missing) {
         Reply reply;
         do {
-            Table table = waiter.await(parts.tables().latest()).get(compared.name());
+            Table table = waiter.await(tables.latest()).get(compared.name());
             if (table == null || table.number() != compared.number()) {
                 return;
             }
             TableReplicas replicas = table.consumers().replicas();
             TombstoneWatermark proof =
                     replicas.watermark().after(beforeMillis, TableReplicas.tableIds(replicas.joined()), missing);
-            reply = waiter.await(parts.groups()
+            reply = waiter.await(groups
                     .write(
                             Replica.CATALOGUE,
                             new Command.ReplaceReplicas(table.number(), replicas, replicas.with(proof))));
@@ -187,17 +191,17 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         @Override
         public void rest(long begunMillis) {
             long micros = TimeUnit.MILLISECONDS.toMicros(Math.max(0, nowMillis() - begunMillis));
-            await(parts.runner().budget().spend(Work.ANTI_ENTROPY, micros));
+            await(runner.budget().spend(Work.ANTI_ENTROPY, micros));
         }
 
         @Override
         public void settle() {
-            await(parts.runner().after(Math.min(SETTLING_MAX_MILLIS, parts.periodMillis())));
+            await(runner.after(Math.min(SETTLING_MAX_MILLIS, periodMillis)));
         }
 
         @Override
         public long nowMillis() {
-            return parts.poolTime().millis().orElseGet(parts.runner().machine()::epochMillis);
+            return poolTime.millis().orElseGet(runner.machine()::epochMillis);
         }
     }
 }

@@ -32,16 +32,19 @@ import java.util.stream.Stream;
  * with an IllegalArgumentException, whose message the other region shows to users.
  */
 public final class InboundItemRouter {
-    /** The router's dependencies. */
-    public record Parts(Groups groups, Supplier<Catalogue> catalogue, PoolTime poolTime, RegionObserver observer) {}
-
     /** A tiny version can replace a large item, which the group copies into a change record. */
     private static final int ENTRY_ITEMS_MAX = 50;
 
-    private final Parts parts;
+    private final Groups groups;
+    private final Supplier<Catalogue> catalogue;
+    private final PoolTime poolTime;
+    private final RegionObserver observer;
 
-    public InboundItemRouter(Parts parts) {
-        this.parts = parts;
+    public InboundItemRouter(Groups groups, Supplier<Catalogue> catalogue, PoolTime poolTime, RegionObserver observer) {
+        this.groups = groups;
+        this.catalogue = catalogue;
+        this.poolTime = poolTime;
+        this.observer = observer;
     }
 
     /** Accepts items from a peer region. Completes when the versions that win are durable. */
@@ -50,13 +53,13 @@ public final class InboundItemRouter {
         List<ArrivedItem> items = validateAndLocate(region, table, batch.items());
         return write(table, items, IntStream.range(0, items.size()).boxed().toList())
                 .thenApply(outcome -> {
-                    parts.observer().taken(region, outcome);
+                    observer.taken(region, outcome);
                     return outcome;
                 });
     }
 
     private Table table(String region, ItemBatch batch) {
-        Table table = parts.catalogue().get().receiverOf(batch.table(), batch.tableId());
+        Table table = catalogue.get().receiverOf(batch.table(), batch.tableId());
         if (table == null || table.status() == Table.Status.DELETING) {
             throw new IllegalArgumentException("table " + batch.table() + " no longer exists");
         }
@@ -76,9 +79,9 @@ public final class InboundItemRouter {
     /** Validates everything first, because a command that a group cannot decode would stop the group. */
     private List<ArrivedItem> validateAndLocate(String sender, Table table, List<RegionalItem> versions) {
         KeyCodec codec = KeyCodec.of(table);
-        long latest = parts.poolTime().millis().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
+        long latest = poolTime.millis().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
                 + RegionConsumer.AHEAD_MAX_MILLIS;
-        boolean recordsOrigin = parts.catalogue().get().supports(PoolFeature.LOCAL_SINKS);
+        boolean recordsOrigin = catalogue.get().supports(PoolFeature.LOCAL_SINKS);
         List<ArrivedItem> items = new ArrayList<>(versions.size());
         for (RegionalItem version : versions) {
             KeyCodec.Key key = codec.place(version.key());
@@ -106,7 +109,7 @@ public final class InboundItemRouter {
      * @param places their indexes in {@code items}
      */
     private CompletionStage<ItemBatch.Outcome> write(Table table, List<ArrivedItem> items, List<Integer> places) {
-        GroupLayout layout = parts.groups().layout();
+        GroupLayout layout = groups.layout();
         Map<Integer, List<Integer>> byGroup = places.stream()
                 .collect(Collectors.groupingBy(
                         place -> layout.groupOf(items.get(place).hash())));
@@ -120,13 +123,13 @@ public final class InboundItemRouter {
                         // No item collection limit: a write that another region has accepted is never rejected here.
                         LocalIndexes.of(table, Long.MAX_VALUE));
                 sum = sum.thenCombine(
-                        parts.groups().write(part.getKey(), command),
+                        groups.write(part.getKey(), command),
                         (tally, reply) -> tally.plus(Tally.of(reply, its)));
             }
         }
         return sum.thenCompose(tally -> tally.moved().isEmpty()
                 ? CompletableFuture.completedFuture(tally.outcome())
-                : parts.groups()
+                : groups
                         .layoutAfter(layout)
                         .thenCompose(split -> write(table, items, tally.moved()))
                         .thenApply(

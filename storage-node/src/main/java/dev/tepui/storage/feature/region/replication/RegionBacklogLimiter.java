@@ -30,29 +30,27 @@ final class RegionBacklogLimiter {
     private static final long PERIOD_MAX_MILLIS = 60_000;
     private static final CompletionStage<Void> NOTHING = CompletableFuture.completedFuture(null);
 
+    private final Groups groups;
+    private final Tables tables;
+    private final BooleanSupplier leads;
+    private final PoolTime poolTime;
+    private final long awayMillis;
+    private final PeriodicTask task;
+
     /**
-     * The limiter's dependencies.
-     *
      * @param leads whether this node leads the catalogue
      * @param awayMillis the maximum age of a pending change
      */
-    record Parts(
-            Groups groups,
-            Tables tables,
-            BooleanSupplier leads,
-            PoolTime poolTime,
-            Scheduler scheduler,
-            long awayMillis) {}
-
-    private final Parts parts;
-    private final PeriodicTask task;
-
-    RegionBacklogLimiter(Parts parts) {
-        this.parts = parts;
+    RegionBacklogLimiter(Groups groups, Tables tables, BooleanSupplier leads, PoolTime poolTime, Scheduler scheduler, long awayMillis) {
+        this.groups = groups;
+        this.tables = tables;
+        this.leads = leads;
+        this.poolTime = poolTime;
+        this.awayMillis = awayMillis;
         task = PeriodicTask.of(
                 "region-backlog-limit",
-                Math.min(PERIOD_MAX_MILLIS, parts.awayMillis() / 10),
-                parts.scheduler(),
+                Math.min(PERIOD_MAX_MILLIS, awayMillis / 10),
+                scheduler,
                 this::round);
     }
 
@@ -65,15 +63,15 @@ final class RegionBacklogLimiter {
     }
 
     private void round() {
-        if (parts.leads().getAsBoolean()) {
-            IntStream.range(0, parts.groups().count())
+        if (leads.getAsBoolean()) {
+            IntStream.range(0, groups.count())
                     .forEach(group -> task.fork("group=" + group, () -> check(group)));
         }
     }
 
     private CompletionStage<Void> check(int group) {
         CompletionStage<Void> done = NOTHING;
-        for (Table table : parts.tables().current().tables().values()) {
+        for (Table table : tables.current().tables().values()) {
             for (TableReplica replica : table.consumers().replicas().joined()) {
                 done = done.thenCompose(before -> poll(group, table, replica));
             }
@@ -83,7 +81,7 @@ final class RegionBacklogLimiter {
 
     private CompletionStage<Void> poll(int group, Table table, TableReplica replica) {
         String capture = ConsumerPropagationStep.captureOf(replica);
-        return parts.groups()
+        return groups
                 .read(group, new Read.GetCaptures(table.number()), false)
                 .thenCompose(reply -> {
                     Capture known = reply instanceof ReadReply.CapturesAre are
@@ -96,7 +94,7 @@ final class RegionBacklogLimiter {
     }
 
     private CompletionStage<Void> poll(int group, Table table, TableReplica replica, Position passed) {
-        return parts.groups()
+        return groups
                 .read(group, new Read.GetChanges(table.number(), passed, 1, 1), false)
                 .thenCompose(reply -> reply instanceof ReadReply.ChangesAre page
                                 && !page.changes().isEmpty()
@@ -106,7 +104,7 @@ final class RegionBacklogLimiter {
     }
 
     private boolean isTooOld(Change change) {
-        return parts.poolTime().millisOrZero() - change.atMillis() > parts.awayMillis();
+        return poolTime.millisOrZero() - change.atMillis() > awayMillis;
     }
 
     private CompletionStage<Void> resend(int group, Table table, TableReplica replica, Position passed) {
@@ -115,7 +113,7 @@ final class RegionBacklogLimiter {
                 replica.region(),
                 table.name(),
                 group);
-        return parts.groups()
+        return groups
                 .write(group, new Command.Resend(table.number(), ConsumerPropagationStep.captureOf(replica), passed))
                 .thenAccept(reply -> LOG.debug("requested a resend group={} reply={}", group, reply));
     }

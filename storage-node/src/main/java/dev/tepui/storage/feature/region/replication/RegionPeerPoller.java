@@ -50,23 +50,6 @@ public final class RegionPeerPoller {
     private static final long SILENT_MILLIS = 10_000;
 
     /**
-     * The poller's dependencies.
-     *
-     * @param here this region
-     * @param leads whether this node leads the catalogue
-     * @param settings applies settings that were changed in other regions
-     */
-    public record Parts(
-            String here,
-            RegionLink link,
-            Groups groups,
-            Tables tables,
-            BooleanSupplier leads,
-            PoolTime poolTime,
-            Scheduler scheduler,
-            SharedSettingsSync settings) {}
-
-    /**
      * The latest handshake state of a region.
      *
      * @param tables its tables, by name
@@ -98,7 +81,14 @@ public final class RegionPeerPoller {
         }
     }
 
-    private final Parts parts;
+    private final String here;
+    private final RegionLink link;
+    private final Groups groups;
+    private final Tables tables;
+    private final BooleanSupplier leads;
+    private final PoolTime poolTime;
+    private final Scheduler scheduler;
+    private final SharedSettingsSync settings;
     private final PeriodicTask task;
     private final Map<String, PeerState> peerStates = new ConcurrentHashMap<>();
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
@@ -106,10 +96,23 @@ public final class RegionPeerPoller {
     /** When each region's removal from a table began, by table ID and region. */
     private final Map<String, Long> leavingSince = new ConcurrentHashMap<>();
 
-    /** Creates the worker; {@link #start} starts it. */
-    public RegionPeerPoller(Parts parts) {
-        this.parts = parts;
-        this.task = new PeriodicTask("region-peer-polling", PERIOD_MILLIS, parts.scheduler(), this::round);
+    /**
+     * Creates the worker; {@link #start} starts it.
+     *
+     * @param here this region
+     * @param leads whether this node leads the catalogue
+     * @param settings applies settings that were changed in other regions
+     */
+    public RegionPeerPoller(String here, RegionLink link, Groups groups, Tables tables, BooleanSupplier leads, PoolTime poolTime, Scheduler scheduler, SharedSettingsSync settings) {
+        this.here = here;
+        this.link = link;
+        this.groups = groups;
+        this.tables = tables;
+        this.leads = leads;
+        this.poolTime = poolTime;
+        this.scheduler = scheduler;
+        this.settings = settings;
+        this.task = new PeriodicTask("region-peer-polling", PERIOD_MILLIS, scheduler, this::round);
     }
 
     /** Starts the task. */
@@ -129,8 +132,8 @@ public final class RegionPeerPoller {
     }
 
     private CompletionStage<Void> round() {
-        Catalogue catalogue = parts.tables().current();
-        if (!parts.leads().getAsBoolean() || !catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
+        Catalogue catalogue = this.tables.current();
+        if (!leads.getAsBoolean() || !catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
             peerStates.clear();
             leavingSince.clear();
             return CompletableFuture.completedFuture(null);
@@ -143,14 +146,14 @@ public final class RegionPeerPoller {
             peerStates.clear();
             return CompletableFuture.completedFuture(null);
         }
-        List<String> regions = parts.link().others();
+        List<String> regions = link.others();
         peerStates.keySet().retainAll(regions);
-        RegionHandshake handshake = new LocalTableAdvertiser(parts.here(), catalogue).handshake(Set.of(), now());
+        RegionHandshake handshake = new LocalTableAdvertiser(here, catalogue).handshake(Set.of(), now());
         regions.forEach(region -> exchangeHandshake(region, handshake));
         Map<String, SharedTable> own = byName(handshake);
         Map<String, PeerState> known = Map.copyOf(peerStates);
         RegionalRestores restores = new RegionalRestores(
-                parts.here(),
+                here,
                 catalogue,
                 known.keySet().stream()
                         .collect(Collectors.toMap(
@@ -167,7 +170,7 @@ public final class RegionPeerPoller {
             Table table, SharedTable own, Map<String, RemoteReplicaView> others, RegionalRestores restores) {
         Optional<Command> next = restores.next(table, others, now());
         CompletionStage<?> restored =
-                next.isPresent() ? advanceRestore(parts.groups(), next.get()) : joinStaged(table, others, restores);
+                next.isPresent() ? advanceRestore(this.groups, next.get()) : joinStaged(table, others, restores);
         return restored.thenCombine(join(table, own, restores.counterparts(table, others)), (one, other) -> null);
     }
 
@@ -196,20 +199,20 @@ public final class RegionPeerPoller {
     }
 
     private long now() {
-        return parts.poolTime().timestampMillis();
+        return poolTime.timestampMillis();
     }
 
     /** Does not wait for the response, so a slow or unreachable region blocks nothing. */
     private void exchangeHandshake(String region, RegionHandshake handshake) {
         if (inFlight.add(region)) {
             Set<String> asked = handshake.tables().stream().map(SharedTable::id).collect(Collectors.toSet());
-            parts.link().exchangeHandshake(region, handshake).whenComplete((response, failure) -> {
+            link.exchangeHandshake(region, handshake).whenComplete((response, failure) -> {
                 inFlight.remove(region);
-                long now = parts.scheduler().nowMillis();
+                long now = scheduler.nowMillis();
                 peerStates.compute(region, (same, before) -> {
                     if (response != null) {
                         // An older member could not read that a replica is archived.
-                        Set<String> kept = parts.tables().current().supports(PoolFeature.UNDOABLE_DELETIONS)
+                        Set<String> kept = this.tables.current().supports(PoolFeature.UNDOABLE_DELETIONS)
                                 ? response.kept()
                                 : Set.of();
                         return new PeerState(
@@ -243,7 +246,7 @@ public final class RegionPeerPoller {
 
     private Map<String, RemoteReplicaView> neighbours(List<String> regions, Map<String, PeerState> known, Table table) {
         Map<String, RemoteReplicaView> neighbours = new HashMap<>();
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         for (String region : regions) {
             PeerState last = known.get(region);
             neighbours.put(region, last == null ? RemoteReplicaView.UNKNOWN : last.about(table, now));
@@ -256,8 +259,8 @@ public final class RegionPeerPoller {
         if (needsStamps(table, others)) {
             return beginStamps(table);
         }
-        return decide(table, others, () -> parts.settings().notes(table, own, others))
-                .thenApply(after -> parts.settings().latest(table.id(), after, others))
+        return decide(table, others, () -> settings.notes(table, own, others))
+                .thenApply(after -> settings.latest(table.id(), after, others))
                 .thenCompose(after -> after.equals(present) ? follow(table, others) : replace(table, after));
     }
 
@@ -267,8 +270,8 @@ public final class RegionPeerPoller {
     }
 
     private CompletionStage<Void> beginStamps(Table table) {
-        return parts.groups()
-                .write(Replica.CATALOGUE, new Command.BeginStamps(table.number(), parts.here()))
+        return this.groups
+                .write(Replica.CATALOGUE, new Command.BeginStamps(table.number(), here))
                 .thenAccept(begun -> LOG.info("enabled version timestamps table={}", table.name()));
     }
 
@@ -278,13 +281,13 @@ public final class RegionPeerPoller {
                 .thenCombine(
                         copied(table),
                         (hasItems, copied) -> new ReplicaJoinPlanner(
-                                        parts.here(), table, hasItems, others, copied, notes.get())
+                                        here, table, hasItems, others, copied, notes.get())
                                 .next());
     }
 
     private CompletionStage<Void> replace(Table table, TableReplicas after) {
         TableReplicas present = table.consumers().replicas();
-        return parts.groups()
+        return this.groups
                 .write(Replica.CATALOGUE, new Command.ReplaceReplicas(table.number(), present, after))
                 .thenAccept(reply -> LOG.info(
                         "updated the replicas of a global table table={} replicas={}",
@@ -296,7 +299,7 @@ public final class RegionPeerPoller {
 
     /** Performs the remaining steps once the catalogue is up to date. */
     private CompletionStage<Void> follow(Table table, Map<String, RemoteReplicaView> others) {
-        CompletionStage<Void> followed = parts.settings().follow(table);
+        CompletionStage<Void> followed = settings.follow(table);
         for (TableReplica replica : table.consumers().replicas().all()) {
             RemoteReplicaView other = others.getOrDefault(replica.region(), RemoteReplicaView.UNKNOWN);
             if (replica.status() == TableReplica.Status.DELETING
@@ -311,7 +314,7 @@ public final class RegionPeerPoller {
     /** Completes with null when the decision does not depend on it. */
     private CompletionStage<Boolean> hasItems(Table table, Map<String, RemoteReplicaView> others) {
         return ReplicaJoinPlanner.needsItemCheck(table, others)
-                ? new TableVersionScanner(parts.groups(), table).hasAny()
+                ? new TableVersionScanner(this.groups, table).hasAny()
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -320,7 +323,7 @@ public final class RegionPeerPoller {
         for (TableReplica replica : table.consumers().replicas().joined()) {
             if (!replica.isCopied()) {
                 copied = copied.thenCombine(
-                        new ReplicationProgress(parts.groups(), table, replica).untilMillis(), (regions, until) -> {
+                        new ReplicationProgress(this.groups, table, replica).untilMillis(), (regions, until) -> {
                             if (until > 0) {
                                 regions.add(replica.region());
                             }
@@ -338,14 +341,14 @@ public final class RegionPeerPoller {
      */
     private CompletionStage<Void> leave(Table table, TableReplica replica) {
         long since = leavingSince.computeIfAbsent(table.id() + " " + replica.region(), first -> now());
-        return new ReplicationProgress(parts.groups(), table, replica)
+        return new ReplicationProgress(this.groups, table, replica)
                 .untilMillis()
                 .thenCompose(until -> {
                     if (until <= since) {
                         return CompletableFuture.completedFuture(null);
                     }
-                    return parts.link()
-                            .ask(replica.region(), new RegionRequest.Name(table.name(), parts.here(), false, true))
+                    return link
+                            .ask(replica.region(), new RegionRequest.Name(table.name(), here, false, true))
                             .thenCompose(reported -> {
                                 if (Reply.Rejected.Kind.RESOURCE_IN_USE.name().equals(reported.kind())) {
                                     // Retry later, or the region would lose writes or list this one forever.

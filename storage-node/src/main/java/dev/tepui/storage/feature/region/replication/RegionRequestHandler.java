@@ -38,39 +38,40 @@ import java.util.stream.Collectors;
 public final class RegionRequestHandler implements RegionHost {
     private static final RegionRequest.Outcome DONE = new RegionRequest.Outcome(null, null);
 
+    private final String here;
+    private final Tables tables;
+    private final Provisioning provisioning;
+    private final Supplier<TableDefinitionJson> definitions;
+    private final PoolTime poolTime;
+    private final AntiEntropyResponder comparisons;
+    private final FinalReplicationStep last;
+
     /**
-     * The handler's dependencies.
-     *
      * @param here this region
      * @param definitions parses table definitions from other regions
      * @param last ensures that other regions have a table's changes before it is deleted
      */
-    public record Parts(
-            String here,
-            Tables tables,
-            Provisioning provisioning,
-            Supplier<TableDefinitionJson> definitions,
-            PoolTime poolTime,
-            AntiEntropyResponder comparisons,
-            FinalReplicationStep last) {}
-
-    private final Parts parts;
-
-    public RegionRequestHandler(Parts parts) {
-        this.parts = parts;
+    public RegionRequestHandler(String here, Tables tables, Provisioning provisioning, Supplier<TableDefinitionJson> definitions, PoolTime poolTime, AntiEntropyResponder comparisons, FinalReplicationStep last) {
+        this.here = here;
+        this.tables = tables;
+        this.provisioning = provisioning;
+        this.definitions = definitions;
+        this.poolTime = poolTime;
+        this.comparisons = comparisons;
+        this.last = last;
     }
 
     /** Uses the latest catalogue, because a table that this node does not know yet would appear deleted. */
     @Override
     public CompletionStage<RegionHandshake> handleHandshake(RegionHandshake handshake) {
-        return parts.tables()
+        return tables
                 .latest()
-                .thenApply(catalogue -> new LocalTableAdvertiser(parts.here(), catalogue)
+                .thenApply(catalogue -> new LocalTableAdvertiser(here, catalogue)
                         .handshake(
                                 handshake.tables().stream()
                                         .map(SharedTable::name)
                                         .collect(Collectors.toSet()),
-                                parts.poolTime().timestampMillis()));
+                                poolTime.timestampMillis()));
     }
 
     @Override
@@ -79,7 +80,7 @@ public final class RegionRequestHandler implements RegionHost {
     }
 
     private CompletionStage<RegionRequest.Outcome> asked(String region, RegionRequest demand, Attempt attemptOrNull) {
-        return parts.tables().latest().thenCompose(catalogue -> {
+        return tables.latest().thenCompose(catalogue -> {
             if (!catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
                 return rejected(Kind.VALIDATION, PoolFeature.GLOBAL_TABLES.rejection());
             }
@@ -90,7 +91,7 @@ public final class RegionRequestHandler implements RegionHost {
                 case RegionRequest.Delete ignored -> delete(region, table, attemptOrNull);
                 case RegionRequest.Fenced(var fenced, var fence) -> {
                     Fence known = catalogue.supports(PoolFeature.FENCES) ? fence : null;
-                    yield parts.tables()
+                    yield tables
                             .raise(known)
                             .thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));
                 }
@@ -100,7 +101,7 @@ public final class RegionRequestHandler implements RegionHost {
 
     @Override
     public CompletionStage<AntiEntropyQuery.Response> handleAntiEntropyQuery(String region, AntiEntropyQuery question) {
-        return parts.comparisons().respond(region, question);
+        return comparisons.respond(region, question);
     }
 
     /** Converts a rejection into an outcome, and rethrows every other failure. */
@@ -122,15 +123,15 @@ public final class RegionRequestHandler implements RegionHost {
                     ? CompletableFuture.completedFuture(DONE)
                     : rejected(Kind.VALIDATION, ReplicaErrors.exists(create.table()));
         }
-        TableDefinition definition = parts.definitions()
+        TableDefinition definition = definitions
                 .get()
                 .read(create.definition().getBytes(StandardCharsets.UTF_8))
                 .withReplicas(create.regions().stream()
-                        .filter(other -> !other.equals(parts.here()))
+                        .filter(other -> !other.equals(here))
                         .toList());
         JsonText request = new JsonText();
         TableDefinitionJson.write(request, definition);
-        return parts.provisioning()
+        return provisioning
                 .create(definition, request.toBytes(), attemptOrNull)
                 .thenApply(made -> DONE);
     }
@@ -152,13 +153,13 @@ public final class RegionRequestHandler implements RegionHost {
         if (table == null || !name.awaitsWrites()) {
             return name(region, name, table, attemptOrNull);
         }
-        return parts.last()
+        return last
                 .laggingRegion(table, region::equals)
                 .thenCompose(lagging -> lagging == null
                         ? name(region, name, table, attemptOrNull)
                         : rejected(
                                 Kind.RESOURCE_IN_USE,
-                                ReplicaErrors.unreplicatedChanges(table.name(), parts.here(), lagging)));
+                                ReplicaErrors.unreplicatedChanges(table.name(), here, lagging)));
     }
 
     private CompletionStage<RegionRequest.Outcome> name(
@@ -166,14 +167,14 @@ public final class RegionRequestHandler implements RegionHost {
         boolean isGone = table == null || table.status() == Table.Status.DELETING;
         if (isGone && !name.joins()
                 || !isGone
-                        && (name.region().equals(parts.here())
+                        && (name.region().equals(here)
                                 || table.definition().replicas().contains(name.region()) == name.joins())) {
             return CompletableFuture.completedFuture(DONE);
         }
         if (isGone || !table.definition().replicas().contains(region)) {
-            return rejected(Kind.VALIDATION, ReplicaErrors.unknownPeers(parts.here()));
+            return rejected(Kind.VALIDATION, ReplicaErrors.unknownPeers(here));
         }
-        return parts.provisioning()
+        return provisioning
                 .update(table, TableChange.of(new ReplicaChange(name.region(), name.joins())), attemptOrNull)
                 .thenApply(changed -> DONE);
     }
@@ -183,18 +184,18 @@ public final class RegionRequestHandler implements RegionHost {
             return CompletableFuture.completedFuture(DONE);
         }
         if (!table.definition().replicas().contains(region)) {
-            return rejected(Kind.VALIDATION, ReplicaErrors.unknownPeers(parts.here()));
+            return rejected(Kind.VALIDATION, ReplicaErrors.unknownPeers(here));
         }
         if (table.definition().options().simple().deletionProtection()) {
-            return rejected(Kind.VALIDATION, ReplicaErrors.deletionProtected(table.name(), parts.here()));
+            return rejected(Kind.VALIDATION, ReplicaErrors.deletionProtected(table.name(), here));
         }
-        return parts.last()
+        return last
                 .laggingRegion(table)
                 .thenCompose(other -> other == null
-                        ? parts.provisioning().delete(table, attemptOrNull).thenApply(deleted -> DONE)
+                        ? provisioning.delete(table, attemptOrNull).thenApply(deleted -> DONE)
                         : rejected(
                                 Kind.RESOURCE_IN_USE,
-                                ReplicaErrors.unreplicatedChanges(table.name(), parts.here(), other)));
+                                ReplicaErrors.unreplicatedChanges(table.name(), here, other)));
     }
 
     private static CompletionStage<RegionRequest.Outcome> rejected(Kind kind, String message) {

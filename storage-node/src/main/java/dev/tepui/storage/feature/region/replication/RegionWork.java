@@ -57,7 +57,7 @@ public final class RegionWork implements Worker {
      */
     public RegionWork(PoolMember pool, BackgroundRunner runner, Executor executor, Dependencies outside) {
         PoolTime poolTime = pool.clock();
-        peerPoller = new RegionPeerPoller(new RegionPeerPoller.Parts(
+        peerPoller = new RegionPeerPoller(
                 outside.here(),
                 outside.link(),
                 pool.groups(),
@@ -65,9 +65,9 @@ public final class RegionWork implements Worker {
                 () -> pool.leads(Replica.CATALOGUE),
                 poolTime,
                 runner,
-                new SharedSettingsSync(new SharedSettingsSync.Parts(
-                        outside.definitions(), pool.tables()::current, outside.provisioning(), runner))));
-        responses = new RegionRequestHandler(new RegionRequestHandler.Parts(
+                new SharedSettingsSync(
+                        outside.definitions(), pool.tables()::current, outside.provisioning(), runner));
+        responses = new RegionRequestHandler(
                 outside.here(),
                 pool.tables(),
                 outside.provisioning(),
@@ -78,8 +78,8 @@ public final class RegionWork implements Worker {
                         pool.groups(),
                         region -> outside.link().contact(region).reachable(),
                         poolTime::timestampMillis,
-                        runner)));
-        comparisons = new AntiEntropyScheduler(new AntiEntropyScheduler.Parts(
+                        runner));
+        comparisons = new AntiEntropyScheduler(
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
@@ -88,14 +88,14 @@ public final class RegionWork implements Worker {
                 outside.observer(),
                 runner,
                 outside.compareMillis(),
-                peerPoller::poolVersionOf));
-        backlogLimiter = new RegionBacklogLimiter(new RegionBacklogLimiter.Parts(
+                peerPoller::poolVersionOf);
+        backlogLimiter = new RegionBacklogLimiter(
                 pool.groups(),
                 pool.tables(),
                 () -> pool.leads(Replica.CATALOGUE),
                 pool.clock(),
                 runner,
-                outside.awayMillis()));
+                outside.awayMillis());
         sending = new RegionConsumers(new RegionConsumers.Parts(
                 pool.groups(),
                 outside.link(),
@@ -104,7 +104,7 @@ public final class RegionWork implements Worker {
                 runner.machine().random(),
                 outside.observer()));
         arriving = new InboundItemRouter(
-                new InboundItemRouter.Parts(pool.groups(), pool.tables()::current, pool.clock(), outside.observer()));
+                pool.groups(), pool.tables()::current, pool.clock(), outside.observer());
     }
 
     /** Returns the consumers that replicate a table's changes to other regions. */

@@ -45,26 +45,24 @@ public final class SharedSettingsSync {
     /** Backoff after a rejected change. */
     private static final long PAUSE_MILLIS = 30_000;
 
-    /**
-     * The dependencies.
-     *
-     * @param definitions parses table definitions from other regions
-     */
-    public record Parts(
-            Supplier<TableDefinitionJson> definitions,
-            Supplier<Catalogue> catalogue,
-            Provisioning provisioning,
-            Scheduler scheduler) {}
-
     private record Rejection(VersionTimestamp stamp, String message, long untilMillis) {}
 
-    private final Parts parts;
+    private final Supplier<TableDefinitionJson> definitions;
+    private final Supplier<Catalogue> catalogue;
+    private final Provisioning provisioning;
+    private final Scheduler scheduler;
 
     /** Keyed by table ID. */
     private final Map<String, Rejection> rejections = new ConcurrentHashMap<>();
 
-    public SharedSettingsSync(Parts parts) {
-        this.parts = parts;
+    /**
+     * @param definitions parses table definitions from other regions
+     */
+    public SharedSettingsSync(Supplier<TableDefinitionJson> definitions, Supplier<Catalogue> catalogue, Provisioning provisioning, Scheduler scheduler) {
+        this.definitions = definitions;
+        this.catalogue = catalogue;
+        this.provisioning = provisioning;
+        this.scheduler = scheduler;
     }
 
     /**
@@ -150,8 +148,8 @@ public final class SharedSettingsSync {
     private SharedSettings read(SharedTable there) {
         try {
             TableDefinition reported =
-                    parts.definitions().get().read(there.settings().definition().getBytes(StandardCharsets.UTF_8));
-            boolean knowsVectors = parts.catalogue().get().supports(PoolFeature.VECTOR_INDEXES);
+                    definitions.get().read(there.settings().definition().getBytes(StandardCharsets.UTF_8));
+            boolean knowsVectors = this.catalogue.get().supports(PoolFeature.VECTOR_INDEXES);
             return knowsVectors || reported.vectorIndexes().isEmpty()
                     ? SharedSettings.of(reported.ofExisting()
                             .withVectorIndexes(knowsVectors ? reported.options().vectorIndexes() : null))
@@ -167,7 +165,7 @@ public final class SharedSettingsSync {
 
     /** The table's replication state after merging the settings that the other regions announce. */
     TableReplicas latest(String tableId, TableReplicas replicas, Map<String, RemoteReplicaView> others) {
-        if (replicas.settings() == null || !parts.catalogue().get().supports(PoolFeature.VERSIONED_SETTINGS)) {
+        if (replicas.settings() == null || !this.catalogue.get().supports(PoolFeature.VERSIONED_SETTINGS)) {
             return latestAsAWhole(replicas, others);
         }
         Settings merged = replicas.settings().versioned();
@@ -249,7 +247,7 @@ public final class SharedSettingsSync {
             return CompletableFuture.completedFuture(null);
         }
         Rejection rejection = rejections.get(table.id());
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         if (rejection != null
                 && rejection.untilMillis() > now
                 && rejection.stamp().equals(latest.stamp())) {
@@ -259,7 +257,7 @@ public final class SharedSettingsSync {
                 "applying a settings change from another region table={} region={}",
                 table.name(),
                 latest.stamp().region());
-        return parts.provisioning().requestUpdate(table, change).handle((changed, failure) -> {
+        return provisioning.requestUpdate(table, change).handle((changed, failure) -> {
             if (failure == null) {
                 rejections.remove(table.id());
             } else {
@@ -275,7 +273,7 @@ public final class SharedSettingsSync {
 
     /** Autoscaled capacity follows each region's own load. */
     private SharedSettings withScaledUnitsOf(Table table, SharedSettings wanted) {
-        Catalogue catalogue = parts.catalogue().get();
+        Catalogue catalogue = this.catalogue.get();
         TableDefinition kept = new ScaledUnits(of -> catalogue.scaling().get(of.text()))
                 .preserveScaled(table.definition(), wanted.definition());
         return new SharedSettings(kept);

@@ -169,7 +169,7 @@ public final class RaftConsensus implements Consensus {
         port.intercept(diskFailover::respond);
         purge = new LogPurge(settings, store, replicas.values(), verification::verifySnapshot);
         heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
-        recovery = new RaftRecovery(new RaftRecovery.Parts(
+        recovery = new RaftRecovery(
                 settings,
                 pool.version(),
                 store,
@@ -177,7 +177,7 @@ public final class RaftConsensus implements Consensus {
                 messenger,
                 replicas.values(),
                 this::emptiedLog,
-                wallMillis));
+                wallMillis);
     }
 
     private BootstrappedLog emptiedLog(int group) {

@@ -31,63 +31,65 @@ import java.util.function.LongSupplier;
 
 /** {@link QuorumRecovery} on SOFAJRaft. */
 final class RaftRecovery implements QuorumRecovery {
-    /**
-     * The parts of the engine that it uses.
-     *
-     * @param replicas a live view of the running replicas
-     * @param emptiedLog forgets all of a stopped replica, and returns the writer for its new log
-     */
-    record Parts(
-            RaftSettings settings,
-            PoolVersion version,
-            LogStore store,
-            HandshakeVerifier handshakeVerifier,
-            RaftMessenger messenger,
-            Collection<RaftReplica> replicas,
-            IntFunction<BootstrappedLog> emptiedLog,
-            LongSupplier wallMillis) {}
-
-    private final Parts parts;
+    private final RaftSettings settings;
+    private final PoolVersion version;
+    private final LogStore store;
+    private final HandshakeVerifier handshakeVerifier;
+    private final RaftMessenger messenger;
+    private final Collection<RaftReplica> replicas;
+    private final IntFunction<BootstrappedLog> emptiedLog;
+    private final LongSupplier wallMillis;
     private final CommitMarks marks;
     private final Map<RaftReplica, StallDetector> detectors = new ConcurrentHashMap<>();
 
-    RaftRecovery(Parts parts) {
-        this.parts = parts;
-        this.marks = new CommitMarks(parts.settings().directory().resolve("committed"));
+    /**
+     * @param replicas a live view of the running replicas
+     * @param emptiedLog forgets all of a stopped replica, and returns the writer for its new log
+     */
+    RaftRecovery(RaftSettings settings, PoolVersion version, LogStore store, HandshakeVerifier handshakeVerifier, RaftMessenger messenger, Collection<RaftReplica> replicas, IntFunction<BootstrappedLog> emptiedLog, LongSupplier wallMillis) {
+        this.settings = settings;
+        this.version = version;
+        this.store = store;
+        this.handshakeVerifier = handshakeVerifier;
+        this.messenger = messenger;
+        this.replicas = replicas;
+        this.emptiedLog = emptiedLog;
+        this.wallMillis = wallMillis;
+        this.marks = new CommitMarks(settings.directory().resolve("committed"));
     }
 
     @Override
     public void enter(Epoch epoch, boolean isolated) {
-        parts.handshakeVerifier().enter(epoch, isolated);
+        handshakeVerifier.enter(epoch, isolated);
     }
 
     @Override
     public CompletionStage<Epoch> epochOf(String address) {
-        return parts.messenger().epoch(address);
+        return messenger.epoch(address);
     }
 
     @Override
     public void checkReplicas() {
-        List<RaftReplica> running = List.copyOf(parts.replicas());
+        List<RaftReplica> running = List.copyOf(replicas);
         detectors.keySet().retainAll(running);
         for (RaftReplica replica : running) {
             detectors
                     .computeIfAbsent(replica, this::newDetector)
-                    .check(parts.wallMillis().getAsLong());
+                    .check(wallMillis.getAsLong());
         }
-        if (parts.version().supports(PoolFeature.FORCED_RECOVERY)) {
+        if (version.supports(PoolFeature.FORCED_RECOVERY)) {
             marks.save();
         }
     }
 
     private StallDetector newDetector(RaftReplica replica) {
-        return new StallDetector(replica, parts.store(), marks, parts.settings().electionTimeoutMs());
+        return new StallDetector(replica, store, marks, settings.electionTimeoutMs());
     }
 
     @Override
     public List<StalledReplica> stalled() {
         return detectors.entrySet().stream()
-                .filter(entry -> parts.replicas().contains(entry.getKey()))
+                .filter(entry -> replicas.contains(entry.getKey()))
                 .map(entry -> entry.getValue().stalled())
                 .filter(Objects::nonNull)
                 .toList();
@@ -95,28 +97,28 @@ final class RaftRecovery implements QuorumRecovery {
 
     @Override
     public boolean hasEntries(int group) {
-        return parts.store().hasEntries(group);
+        return store.hasEntries(group);
     }
 
     @Override
     public void replayLog(int group, StateMachine state) {
-        LogReplay log = new LogReplay(parts.store(), group);
+        LogReplay log = new LogReplay(store, group);
         log.replay(state.applied().index(), log.last(state.applied()).index(), state::applyAll);
     }
 
     @Override
     public void bootstrapAlone(int group, StateMachine.Position applied) {
-        PeerId self = PeerIds.peer(parts.settings().address(), PeerIds.newIdentity());
+        PeerId self = PeerIds.peer(settings.address(), PeerIds.newIdentity());
         Consensus.Bootstrap bootstrap =
                 new Consensus.Bootstrap(group, group, applied.index(), List.of(self.toString()));
-        parts.emptiedLog().apply(group).write(bootstrap, self.getIdx());
+        emptiedLog.apply(group).write(bootstrap, self.getIdx());
     }
 
     @Override
     public StoppedLog log(int group) {
-        new SnapshotDirectory(parts.settings().snapshots(group)).verify(Damage.Finder.STARTUP);
+        new SnapshotDirectory(settings.snapshots(group)).verify(Damage.Finder.STARTUP);
         return new RaftStoppedLog(
-                new LogReplay(parts.store(), group), parts.settings().snapshots(group));
+                new LogReplay(store, group), settings.snapshots(group));
     }
 
     @Override

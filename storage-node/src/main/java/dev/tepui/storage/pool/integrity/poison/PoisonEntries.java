@@ -49,11 +49,10 @@ public final class PoisonEntries implements Worker {
      */
     public record Stop(PoisonEntry entry, List<String> tables, String source, String obstacle) {}
 
-    /** @param blocking the membership's blocking thread */
-    public record Parts(
-            Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, Executor blocking) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final Consensus consensus;
+    private final Executor blocking;
     private final StoppedReplicas replicas;
     private final Supplier<Catalogue> catalogue;
     private final ExecutorService poller;
@@ -66,13 +65,19 @@ public final class PoisonEntries implements Worker {
 
     private int rebuilds;
 
-    public PoisonEntries(Parts parts, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
-        this.parts = parts;
+    /**
+     * @param blocking the membership's blocking thread
+     */
+    public PoisonEntries(Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, Executor blocking, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
+        this.placement = placement;
+        this.self = self;
+        this.consensus = consensus;
+        this.blocking = blocking;
         this.replicas = replicas;
         this.catalogue = catalogue;
-        poller = parts.scheduler().machine().newPool("poison-entries", 1, Integer.MAX_VALUE);
+        poller = scheduler.machine().newPool("poison-entries", 1, Integer.MAX_VALUE);
         this.copy = copy;
-        polling = new PeriodicTask("poison-entries", POLL_MILLIS, parts.scheduler(), this::poll)
+        polling = new PeriodicTask("poison-entries", POLL_MILLIS, scheduler, this::poll)
                 .withLongRuns()
                 .withRetryDelay(RETRY_MILLIS);
     }
@@ -143,7 +148,7 @@ public final class PoisonEntries implements Worker {
     private void rebuild(PoisonEntry entry, MemberList.Member source) {
         if (replicas.stateMachine(entry.group()).isEmpty()) {
             change(() -> {
-                if (!parts.consensus().recovery().hasEntries(entry.group())) {
+                if (!consensus.recovery().hasEntries(entry.group())) {
                     replicas.release(entry);
                 }
             });
@@ -160,7 +165,7 @@ public final class PoisonEntries implements Worker {
     }
 
     private void change(Runnable step) {
-        CompletableFuture.runAsync(step, parts.blocking()).join();
+        CompletableFuture.runAsync(step, blocking).join();
     }
 
     private Stop stop(PoisonEntry entry, String source, String obstacle) {
@@ -189,21 +194,21 @@ public final class PoisonEntries implements Worker {
                 .putVarint(PoolVersion.NEWEST)
                 .toByteArray();
         Map<MemberList.Member, CompletableFuture<EntryState>> asked = new LinkedHashMap<>();
-        Stream.concat(parts.placement().get().allMembers().stream(), Stream.of(parts.self()))
+        Stream.concat(placement.get().allMembers().stream(), Stream.of(self))
                 .distinct()
                 .forEach(member -> asked.put(member, ask(member, request)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Map<MemberList.Member, EntryState> states = new LinkedHashMap<>();
                     asked.forEach((member, state) -> states.put(member, state.join()));
-                    return Resolution.of(states.get(parts.self()), states);
+                    return Resolution.of(states.get(self), states);
                 });
     }
 
     private CompletableFuture<EntryState> ask(MemberList.Member member, byte[] request) {
-        CompletionStage<byte[]> response = member.equals(parts.self())
+        CompletionStage<byte[]> response = member.equals(self)
                 ? respond(request)
-                : parts.consensus().messenger().send(member.address(), request, TIMEOUT);
+                : consensus.messenger().send(member.address(), request, TIMEOUT);
         return response.thenApply(bytes -> new BinaryReader(bytes).getCode(EntryState.CODES))
                 .exceptionally(failure -> {
                     LOG.debug("cannot ask about a poison entry member={}", member.host(), failure);
@@ -217,7 +222,7 @@ public final class PoisonEntries implements Worker {
                 () -> new BinaryWriter(1)
                         .putCode(EntryState.CODES, handle(request))
                         .toByteArray(),
-                parts.blocking());
+                blocking);
     }
 
     private EntryState handle(byte[] request) {

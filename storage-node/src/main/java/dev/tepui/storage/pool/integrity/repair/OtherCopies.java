@@ -41,23 +41,20 @@ final class OtherCopies implements AutoCloseable {
     /** Within this time, a replica is read once for all groups that shrink to its member, and not once for each. */
     private static final long RECENT_MILLIS = Duration.ofHours(6).toMillis();
 
-    record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            NodeDirectory directory,
-            Consensus consensus,
-            Scheduler scheduler,
-            Executor blocking,
-            CopySpace space,
-            RepairableGroups groups,
-            BackgroundBudget budget) {}
-
     private final GrowingTimeout checkTimeout = new GrowingTimeout();
 
     /** This member's latest check of each group. A retry shares one that is in progress. */
     private final Map<Integer, CompletableFuture<byte[]>> checks = new ConcurrentHashMap<>();
 
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final Scheduler scheduler;
+    private final Executor blocking;
+    private final CopySpace space;
+    private final RepairableGroups groups;
+    private final BackgroundBudget budget;
     private final Supplier<MemberHealth> own;
     private final ExecutorService reader;
 
@@ -69,10 +66,18 @@ final class OtherCopies implements AutoCloseable {
     /** When {@link #verifyLast} had a replica read for the sake of another group. */
     private final Map<Copy, Long> readAtMillis = new ConcurrentHashMap<>();
 
-    OtherCopies(Parts parts, Supplier<MemberHealth> own) {
+    OtherCopies(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, Scheduler scheduler, Executor blocking, CopySpace space, RepairableGroups groups, BackgroundBudget budget, Supplier<MemberHealth> own) {
         this.own = own;
-        this.parts = parts;
-        reader = parts.scheduler().machine().newPool("replica-check", 1, Integer.MAX_VALUE);
+        this.placement = placement;
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.scheduler = scheduler;
+        this.blocking = blocking;
+        this.space = space;
+        this.groups = groups;
+        this.budget = budget;
+        reader = scheduler.machine().newPool("replica-check", 1, Integer.MAX_VALUE);
     }
 
     void registerHandlers(MessageDispatcher messages) {
@@ -91,29 +96,29 @@ final class OtherCopies implements AutoCloseable {
     }
 
     private byte[] check(int group) {
-        if (!parts.space().allowsReplacement()) {
+        if (!space.allowsReplacement()) {
             throw new OperationalException("the volume has too little free space to send a replica");
         }
-        long index = parts.groups().stored(group).readAll(parts.budget().pacer(Work.SNAPSHOT));
+        long index = this.groups.stored(group).readAll(budget.pacer(Work.SNAPSHOT));
         return new BinaryWriter(Long.BYTES).putLong(index).toByteArray();
     }
 
     /** Asks every member of the pool, because a group that moves has replicas outside its cell. Never fails. */
     CompletionStage<PoolHealth> poll() {
         Map<Member, CompletableFuture<MemberHealth>> asked = new LinkedHashMap<>();
-        parts.placement().get().allMembers().stream()
-                .filter(member -> !member.equals(parts.self()))
+        placement.get().allMembers().stream()
+                .filter(member -> !member.equals(self))
                 .forEach(member -> asked.put(member, poll(member)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Map<Member, MemberHealth> others = new LinkedHashMap<>();
                     asked.forEach((member, health) -> others.put(member, health.join()));
-                    return new PoolHealth(parts.self(), others);
+                    return new PoolHealth(self, others);
                 });
     }
 
     private CompletableFuture<MemberHealth> poll(Member member) {
-        return parts.consensus()
+        return consensus
                 .messenger()
                 .send(member.address(), MessageKind.REPLICA_HEALTH.withoutBody(), POLL_TIMEOUT)
                 .thenApply(MemberHealth::decode)
@@ -146,7 +151,7 @@ final class OtherCopies implements AutoCloseable {
      */
     CompletionStage<Boolean> verifyLast(int group, Member member) {
         Supplier<CompletionStage<Set<Integer>>> intact =
-                () -> (member.equals(parts.self()) ? CompletableFuture.completedFuture(own.get()) : poll(member))
+                () -> (member.equals(self) ? CompletableFuture.completedFuture(own.get()) : poll(member))
                         .thenApply(MemberHealth::intact);
         return intact.get().thenCompose(before -> {
             if (!before.contains(group)) {
@@ -163,23 +168,23 @@ final class OtherCopies implements AutoCloseable {
     }
 
     private CompletionStage<Void> checkUnlessRecent(Copy copy) {
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         readAtMillis.values().removeIf(at -> now - at > RECENT_MILLIS);
         return readAtMillis.containsKey(copy)
                 ? CompletableFuture.completedFuture(null)
                 : requestCheck(copy.group(), copy.member())
-                        .thenRun(() -> readAtMillis.put(copy, parts.scheduler().nowMillis()));
+                        .thenRun(() -> readAtMillis.put(copy, scheduler.nowMillis()));
     }
 
     private CompletionStage<byte[]> requestCheck(int group, Member member) {
-        if (member.equals(parts.self())) {
+        if (member.equals(self)) {
             return checkOnce(group);
         }
         byte[] request = new BinaryWriter(5)
                 .putByte(MessageKind.REPLICA_CHECK.code())
                 .putInt(group)
                 .toByteArray();
-        return parts.consensus()
+        return consensus
                 .messenger()
                 .send(member.address(), request, checkTimeout.get())
                 .whenComplete((response, failure) -> {
@@ -209,14 +214,14 @@ final class OtherCopies implements AutoCloseable {
     /** An older copy lacks entries that this member has purged from its log, and that no other member may have. */
     CompletionStage<Long> requiredIndex(int group) {
         return CompletableFuture.supplyAsync(
-                () -> parts.directory().node().replicas().contains(group) ? snapshotIndex(group) : 0, parts.blocking());
+                () -> directory.node().replicas().contains(group) ? snapshotIndex(group) : 0, blocking);
     }
 
     private long snapshotIndex(int group) {
         try {
-            return parts.consensus().recovery().log(group).snapshotIndex();
+            return consensus.recovery().log(group).snapshotIndex();
         } catch (DamageException e) {
-            parts.directory().incidents().report(e.damage(), e.getMessage());
+            directory.incidents().report(e.damage(), e.getMessage());
             throw e;
         }
     }

@@ -93,7 +93,7 @@ public final class ReplicaRepairs implements Worker {
         incidents = parts.directory().incidents();
         quarantine = new Quarantine(incidents);
         copies = new OtherCopies(
-                new OtherCopies.Parts(
+                
                         parts.placement(),
                         parts.self(),
                         parts.directory(),
@@ -102,7 +102,7 @@ public final class ReplicaRepairs implements Worker {
                         parts.blocking(),
                         parts.space(),
                         parts.groups(),
-                        parts.budget()),
+                        parts.budget(),
                 this::health);
         isolation =
                 new DamageIsolation(parts.directory(), parts.placement(), parts.consensus(), parts.groups(), copies);

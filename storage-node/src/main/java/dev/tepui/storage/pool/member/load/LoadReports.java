@@ -50,22 +50,6 @@ public final class LoadReports {
      */
     private static final double FULL_DISK_SHARE = 0.6;
 
-    /**
-     * The dependencies.
-     *
-     * @param replicas this node's replicas
-     * @param readingNanos the total time that a group's local replica has spent serving reads
-     */
-    public record Parts(
-            Placements placements,
-            Member self,
-            Supplier<List<Replica>> replicas,
-            Messenger messenger,
-            Scheduler scheduler,
-            CpuUsage cpus,
-            IntToLongFunction readingNanos,
-            Supplier<Disk> disk) {}
-
     /** The last two reports of a member. */
     private record Reports(Report last, Map<Integer, Double> before, long atMillis) {
         /** Returns a group's sustained load: the lower of the two reports. */
@@ -74,7 +58,13 @@ public final class LoadReports {
         }
     }
 
-    private final Parts parts;
+    private final Placements placements;
+    private final Member self;
+    private final Supplier<List<Replica>> replicas;
+    private final Messenger messenger;
+    private final Scheduler scheduler;
+    private final CpuUsage cpus;
+    private final Supplier<Disk> disk;
     private final GroupCpuShares work;
 
     /** Keyed by member address. Relevant only while this node leads the catalogue. */
@@ -94,12 +84,23 @@ public final class LoadReports {
     private volatile boolean reported;
     private final PeriodicTask task;
 
-    /** Creates the component; {@link #start} starts it. */
-    public LoadReports(Parts parts) {
-        this.parts = parts;
+    /**
+     * Creates the component; {@link #start} starts it.
+     *
+     * @param replicas this node's replicas
+     * @param readingNanos the total time that a group's local replica has spent serving reads
+     */
+    public LoadReports(Placements placements, Member self, Supplier<List<Replica>> replicas, Messenger messenger, Scheduler scheduler, CpuUsage cpus, IntToLongFunction readingNanos, Supplier<Disk> disk) {
+        this.placements = placements;
+        this.self = self;
+        this.replicas = replicas;
+        this.messenger = messenger;
+        this.scheduler = scheduler;
+        this.cpus = cpus;
+        this.disk = disk;
         this.work =
-                new GroupCpuShares(new GroupCpuShares.Sources(parts.cpus(), parts.replicas(), parts.readingNanos()));
-        this.task = PeriodicTask.of("load-reporting", POLL_MILLIS, parts.scheduler(), this::poll);
+                new GroupCpuShares(new GroupCpuShares.Sources(cpus, replicas, readingNanos));
+        this.task = PeriodicTask.of("load-reporting", POLL_MILLIS, scheduler, this::poll);
     }
 
     /** Starts measuring and reporting. */
@@ -127,10 +128,10 @@ public final class LoadReports {
      * transfer the leadership back.
      */
     public Optional<Member> leader(Placement placement, int group) {
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         Long shifted = shiftedAtMillis.get(group);
         boolean isPropagating = shifted != null && now - shifted < PROPAGATION_MILLIS;
-        boolean isDisputed = group != Replica.CATALOGUE && !parts.placements().supports(PoolFeature.LEADERS_TOGETHER);
+        boolean isDisputed = group != Replica.CATALOGUE && !placements.supports(PoolFeature.LEADERS_TOGETHER);
         return isPropagating || isDisputed
                 ? Optional.empty()
                 : Optional.of(agreed().shifts().leader(placement, group));
@@ -156,20 +157,20 @@ public final class LoadReports {
     }
 
     private Optional<Replica> catalogue() {
-        return parts.replicas().get().stream()
+        return replicas.get().stream()
                 .filter(replica -> replica.group() == Replica.CATALOGUE)
                 .findFirst();
     }
 
     private void poll() {
 
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         if (own == null || now - measuredAtMillis >= PERIOD_MILLIS) {
-            own = new Report(parts.self().address(), parts.disk().get().usedShare(), work.shares(now));
+            own = new Report(self.address(), disk.get().usedShare(), work.shares(now));
             measuredAtMillis = now;
             reported = false;
         }
-        if (!reported && parts.placements().supports(PoolFeature.LOAD_REPORTS)) {
+        if (!reported && placements.supports(PoolFeature.LOAD_REPORTS)) {
             report();
         }
     }
@@ -184,7 +185,7 @@ public final class LoadReports {
         }
         catalogue.flatMap(Replica::leader).ifPresent(leader -> {
             reported = true;
-            parts.messenger()
+            messenger
                     .send(leader, own.encode(), TIMEOUT)
                     .thenAccept(response -> learn(PoolLoad.decode(response)))
                     .exceptionally(notHeard -> {
@@ -197,8 +198,8 @@ public final class LoadReports {
 
     /** Copying groups keeps members busy. If that counted as load, each move would trigger more moves. */
     private void recordReport(Report report) {
-        long now = parts.scheduler().nowMillis();
-        boolean moving = parts.placements().get().hasMoves();
+        long now = scheduler.nowMillis();
+        boolean moving = placements.get().hasMoves();
         Report counts = moving ? new Report(report.member(), report.diskShare(), Map.of()) : report;
         reports.compute(
                 report.member(),
@@ -208,9 +209,9 @@ public final class LoadReports {
 
     /** Recomputes the group loads and the preferred leaders. */
     private void aggregate() {
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         reports.values().removeIf(known -> now - known.atMillis() > REPORT_TTL_MILLIS);
-        Placement placement = parts.placements().get();
+        Placement placement = placements.get();
         GroupLoads loads = agreed().loads()
                 .after(
                         Math.min(now - agreedAtMillis, PERIOD_MILLIS),
@@ -220,7 +221,7 @@ public final class LoadReports {
         agreedAtMillis = now;
         learn(new PoolLoad(
                 loads,
-                agreed().shifts().next(placement, loads, parts.cpus().limit().getAsDouble())));
+                agreed().shifts().next(placement, loads, cpus.limit().getAsDouble())));
     }
 
     /** Returns the mean over the group's members, so that a cell's load equals that of its members. */
@@ -254,7 +255,7 @@ public final class LoadReports {
     private void learn(PoolLoad heard) {
         PoolLoad before = agreement;
         if (before != null) {
-            long now = parts.scheduler().nowMillis();
+            long now = scheduler.nowMillis();
             heard.shifts().changedSince(before.shifts()).forEach(group -> shiftedAtMillis.put(group, now));
         }
         agreement = heard;

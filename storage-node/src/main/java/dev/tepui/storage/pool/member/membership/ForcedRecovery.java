@@ -59,17 +59,12 @@ public final class ForcedRecovery {
 
     private record RequiredEpoch(long number, String poolId) {}
 
-    /** @param blocking the membership's blocking thread */
-    public record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            NodeDirectory directory,
-            Consensus consensus,
-            ReplicaStates replicas,
-            Scheduler scheduler,
-            Executor blocking) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final ReplicaStates replicas;
+    private final Executor blocking;
     private final RecoveryStates states;
     private final PeriodicTask polling;
     private final PeriodicTask checking;
@@ -79,16 +74,25 @@ public final class ForcedRecovery {
 
     private volatile RequiredEpoch required = new RequiredEpoch(0, null);
 
-    /** Creates it; {@link #start} begins the polling. */
-    public ForcedRecovery(Parts parts, RecoveryStates states) {
-        this.parts = parts;
+    /**
+     * Creates it; {@link #start} begins the polling.
+     *
+     * @param blocking the membership's blocking thread
+     */
+    public ForcedRecovery(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, ReplicaStates replicas, Scheduler scheduler, Executor blocking, RecoveryStates states) {
+        this.placement = placement;
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.replicas = replicas;
+        this.blocking = blocking;
         this.states = states;
-        polling = new PeriodicTask("recovery-epoch-check", PERIOD_MILLIS, parts.scheduler(), this::poll).withLongRuns();
+        polling = new PeriodicTask("recovery-epoch-check", PERIOD_MILLIS, scheduler, this::poll).withLongRuns();
         checking = new PeriodicTask(
                         "quorum-loss-detection",
                         PERIOD_MILLIS,
-                        parts.scheduler(),
-                        () -> CompletableFuture.runAsync(() -> engine().checkReplicas(), parts.blocking()))
+                        scheduler,
+                        () -> CompletableFuture.runAsync(() -> engine().checkReplicas(), blocking))
                 .withLongRuns();
     }
 
@@ -105,14 +109,14 @@ public final class ForcedRecovery {
     private long newestKnown() {
         String poolId = required.poolId();
         boolean applies =
-                poolId == null || poolId.equals(parts.directory().node().poolId());
+                poolId == null || poolId.equals(directory.node().poolId());
         return Math.max(newestReported.get(), applies ? required.number() : 0);
     }
 
     /** Call it before {@link Membership#start}: no replica starts until the reachable peers have been asked once. */
     public void start() {
         announce();
-        parts.blocking().execute(() -> {
+        blocking.execute(() -> {
             try {
                 react(newestOfPeers().toCompletableFuture().join());
             } catch (RuntimeException failure) {
@@ -145,7 +149,7 @@ public final class ForcedRecovery {
         if (record.isPending()) {
             return Optional.of("a forced recovery is in progress");
         }
-        return record.isFenced() || parts.directory().node().formed() && newestKnown() > record.epoch()
+        return record.isFenced() || directory.node().formed() && newestKnown() > record.epoch()
                 ? Optional.of("fenced: this member has missed forced recovery " + newestKnown())
                 : Optional.empty();
     }
@@ -158,7 +162,7 @@ public final class ForcedRecovery {
     /** Never blocks. */
     public State state() {
         RecoveryRecord record = record();
-        List<Integer> replicas = List.copyOf(parts.directory().node().replicas());
+        List<Integer> replicas = List.copyOf(directory.node().replicas());
         return new State(record.epoch(), record.plan(), replicas, engine().stalled());
     }
 
@@ -176,11 +180,11 @@ public final class ForcedRecovery {
                     }
                     carryOut();
                 },
-                parts.blocking());
+                blocking);
     }
 
     private void validate(RecoveryPlan plan) {
-        String host = parts.self().host();
+        String host = self.host();
         if (plan.epoch() < Math.max(epoch(), newestKnown()) || isFenced()) {
             throw new RejectedException("a later forced recovery has superseded this plan or this member");
         }
@@ -203,25 +207,25 @@ public final class ForcedRecovery {
         RecoveryRecord record = record();
         if (record.isPending()) {
             new ReplicaReset(
-                            parts.self(), parts.directory(), parts.consensus(), parts.replicas(), states, record.plan())
+                            self, directory, consensus, this.replicas, states, record.plan())
                     .run();
             save(record.carriedOut());
         }
     }
 
     private CompletionStage<Void> poll() {
-        return newestOfPeers().thenAcceptAsync(this::react, parts.blocking());
+        return newestOfPeers().thenAcceptAsync(this::react, blocking);
     }
 
     /** Never fails. */
     private CompletionStage<Epoch> newestOfPeers() {
         CompletionStage<Epoch> newest = CompletableFuture.completedFuture(FIRST);
-        if (!parts.directory().node().formed()) {
+        if (!directory.node().formed()) {
             return newest;
         }
         Comparator<Epoch> byProgress = Comparator.comparingLong(Epoch::number).thenComparing(Epoch::isComplete);
-        for (var member : parts.placement().get().allMembers()) {
-            if (!member.equals(parts.self())) {
+        for (var member : placement.get().allMembers()) {
+            if (!member.equals(self)) {
                 newest = newest.thenCombine(
                         engine().epochOf(member.address()).exceptionally(unreachable -> FIRST),
                         (one, other) -> byProgress.compare(one, other) < 0 ? other : one);
@@ -252,7 +256,7 @@ public final class ForcedRecovery {
 
     /** A learner of the catalogue has data that the node record does not list. */
     private boolean isEmpty() {
-        NodeRecord node = parts.directory().node();
+        NodeRecord node = directory.node();
         return node.origin() == NodeRecord.Origin.REJOINED
                 && node.replicas().isEmpty()
                 && states.catalogue().placement() == null
@@ -260,7 +264,7 @@ public final class ForcedRecovery {
     }
 
     private void save(RecoveryRecord changed) {
-        parts.directory().save(changed);
+        directory.save(changed);
         announce();
     }
 
@@ -269,10 +273,10 @@ public final class ForcedRecovery {
     }
 
     private RecoveryRecord record() {
-        return parts.directory().recovery();
+        return directory.recovery();
     }
 
     private QuorumRecovery engine() {
-        return parts.consensus().recovery();
+        return consensus.recovery();
     }
 }

@@ -47,19 +47,12 @@ public final class LeadershipBalancer {
         Optional<Member> leader(Placement placement, int group);
     }
 
-    /**
-     * @param ready whether this node is serving
-     * @param peerReadiness asks the member at an address whether it is serving
-     */
-    public record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            Consensus consensus,
-            Scheduler scheduler,
-            BooleanSupplier ready,
-            Function<String, CompletionStage<Boolean>> peerReadiness) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final Consensus consensus;
+    private final Scheduler scheduler;
+    private final BooleanSupplier ready;
+    private final Function<String, CompletionStage<Boolean>> peerReadiness;
     private final Preference preference;
     private final PeriodicTask task;
 
@@ -72,10 +65,19 @@ public final class LeadershipBalancer {
     private volatile boolean drained;
     private volatile boolean closed;
 
-    public LeadershipBalancer(Parts parts, Preference preference) {
-        this.parts = parts;
+    /**
+     * @param ready whether this node is serving
+     * @param peerReadiness asks the member at an address whether it is serving
+     */
+    public LeadershipBalancer(Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, BooleanSupplier ready, Function<String, CompletionStage<Boolean>> peerReadiness, Preference preference) {
+        this.placement = placement;
+        this.self = self;
+        this.consensus = consensus;
+        this.scheduler = scheduler;
+        this.ready = ready;
+        this.peerReadiness = peerReadiness;
         this.preference = preference;
-        this.task = PeriodicTask.of("leader-balancing", PERIOD_MILLIS, parts.scheduler(), this::round);
+        this.task = PeriodicTask.of("leader-balancing", PERIOD_MILLIS, scheduler, this::round);
     }
 
     /** Starts balancing. */
@@ -85,7 +87,7 @@ public final class LeadershipBalancer {
 
     /** Returns whether this node is draining its leaderships. It reports not ready meanwhile. */
     public boolean draining() {
-        return closed || drained && parts.scheduler().nowMillis() < drainUntilMillis;
+        return closed || drained && scheduler.nowMillis() < drainUntilMillis;
     }
 
     /** Stops balancing. */
@@ -100,11 +102,11 @@ public final class LeadershipBalancer {
      * failed, or after {@code timeoutMillis}. Idempotent.
      */
     public CompletionStage<Void> drain(long timeoutMillis) {
-        drainUntilMillis = parts.scheduler().nowMillis() + DRAINED_MILLIS;
+        drainUntilMillis = scheduler.nowMillis() + DRAINED_MILLIS;
         drained = true;
         List<CompletableFuture<Void>> moves = new ArrayList<>();
         Map<String, CompletableFuture<Boolean>> readiness = new HashMap<>();
-        for (Replica replica : parts.consensus().replicas()) {
+        for (Replica replica : consensus.replicas()) {
             if (replica.isLeader() && replica.status().peers().size() > 1) {
                 moves.add(resign(replica, readiness).exceptionally(failure -> {
                     LOG.info("cannot transfer leadership group={} reason={}", replica.group(), FailureText.of(failure));
@@ -114,7 +116,7 @@ public final class LeadershipBalancer {
         }
         LOG.info("draining the member leaderships={}", moves.size());
         return CompletableFuture.allOf(moves.toArray(CompletableFuture[]::new))
-                .acceptEither(parts.scheduler().after(timeoutMillis), ended -> {});
+                .acceptEither(scheduler.after(timeoutMillis), ended -> {});
     }
 
     /**
@@ -125,7 +127,7 @@ public final class LeadershipBalancer {
      */
     private CompletableFuture<Void> resign(Replica replica, Map<String, CompletableFuture<Boolean>> readiness) {
         List<String> others = replica.reachableVoters().stream()
-                .filter(voter -> !voter.equals(parts.self().address()))
+                .filter(voter -> !voter.equals(self.address()))
                 .sorted()
                 .toList();
         List<CompletableFuture<Boolean>> responses = others.stream()
@@ -143,7 +145,7 @@ public final class LeadershipBalancer {
     }
 
     private CompletableFuture<Boolean> pollReadiness(String address) {
-        return parts.peerReadiness().apply(address).toCompletableFuture();
+        return peerReadiness.apply(address).toCompletableFuture();
     }
 
     private void round() {
@@ -153,20 +155,20 @@ public final class LeadershipBalancer {
     }
 
     private void spread() {
-        long now = parts.scheduler().nowMillis();
-        Placement placement = parts.placement().get();
+        long now = scheduler.nowMillis();
+        Placement placement = this.placement.get();
         boolean hasMoved = false;
-        for (Replica replica : parts.consensus().replicas()) {
+        for (Replica replica : consensus.replicas()) {
             if (!replica.isLeader() || !placement.knows(replica.group())) {
                 leadingSinceMillis.remove(replica.group());
                 continue;
             }
             long since = leadingSinceMillis.computeIfAbsent(replica.group(), group -> now);
             Optional<Member> preferred =
-                    preference.leader(placement, replica.group()).filter(member -> !member.equals(parts.self()));
+                    preference.leader(placement, replica.group()).filter(member -> !member.equals(self));
             boolean mayMove = preferred.isPresent()
                     && now - since >= STEADY_MILLIS
-                    && parts.ready().getAsBoolean();
+                    && ready.getAsBoolean();
             if (mayMove && !hasMoved && canTake(placement, replica, preferred.get())) {
                 hasMoved = true;
                 // Whatever the outcome, wait before the next attempt.

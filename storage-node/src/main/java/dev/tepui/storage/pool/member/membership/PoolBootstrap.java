@@ -29,9 +29,10 @@ final class PoolBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(PoolBootstrap.class);
     private static final long ASK_AGAIN_MILLIS = 1_000;
 
-    record Parts(Supplier<Placement> placement, Member self, NodeDirectory directory, Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Scheduler scheduler;
     private final MembershipClient calls;
     private final Executor blocking;
     private final BooleanSupplier closed;
@@ -44,8 +45,11 @@ final class PoolBootstrap {
      * @param blocking runs steps on the membership's blocking thread
      * @param onFormed runs on that thread once the pool ID is on disk and the replicas may start
      */
-    PoolBootstrap(Parts parts, MembershipClient calls, Executor blocking, BooleanSupplier closed, Runnable onFormed) {
-        this.parts = parts;
+    PoolBootstrap(Supplier<Placement> placement, Member self, NodeDirectory directory, Scheduler scheduler, MembershipClient calls, Executor blocking, BooleanSupplier closed, Runnable onFormed) {
+        this.placement = placement;
+        this.self = self;
+        this.directory = directory;
+        this.scheduler = scheduler;
         this.calls = calls;
         this.blocking = blocking;
         this.closed = closed;
@@ -81,15 +85,15 @@ final class PoolBootstrap {
         }
         // Once a group has a leader, this node may be a former member that has lost its data.
         boolean late = others.stream().anyMatch(Response::started)
-                || !parts.placement().get().members().contains(parts.self());
+                || !placement.get().members().contains(self);
         become(poolId, late ? Origin.REJOINED : Origin.FORMED);
     }
 
     private void become(String poolId, Origin origin) {
         Set<Integer> bootstrapped =
-                origin == Origin.FORMED ? Set.copyOf(parts.placement().get().groupsOf(parts.self())) : Set.of();
-        int groups = origin == Origin.FORMED ? parts.placement().get().layout().initial() : 0;
-        parts.directory().save(record().formedAs(poolId, origin, bootstrapped).withGroups(groups));
+                origin == Origin.FORMED ? Set.copyOf(placement.get().groupsOf(self)) : Set.of();
+        int groups = origin == Origin.FORMED ? placement.get().layout().initial() : 0;
+        directory.save(record().formedAs(poolId, origin, bootstrapped).withGroups(groups));
         isNewPool = origin == Origin.FORMED;
         LOG.info("joined the pool member={} poolId={} origin={}", record().node(), poolId, origin);
         proceed();
@@ -130,9 +134,9 @@ final class PoolBootstrap {
     }
 
     private Stream<List<Member>> otherCells() {
-        MemberList members = parts.placement().get().members();
+        MemberList members = placement.get().members();
         return IntStream.range(0, members.cells())
-                .filter(cell -> cell != parts.self().cell())
+                .filter(cell -> cell != self.cell())
                 .mapToObj(members::cell);
     }
 
@@ -165,12 +169,12 @@ final class PoolBootstrap {
         calls.identifyAll()
                 .thenAccept(responses -> blocking.execute(() -> {
                     if (!closed.getAsBoolean() && !step.test(responses)) {
-                        parts.scheduler().schedule(() -> blocking.execute(() -> poll(step)), ASK_AGAIN_MILLIS);
+                        scheduler.schedule(() -> blocking.execute(() -> poll(step)), ASK_AGAIN_MILLIS);
                     }
                 }));
     }
 
     private NodeRecord record() {
-        return parts.directory().node();
+        return directory.node();
     }
 }

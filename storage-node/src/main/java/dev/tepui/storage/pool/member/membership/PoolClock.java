@@ -48,22 +48,14 @@ public final class PoolClock implements PoolTime {
     /** Two clocks that differ by more do not confirm each other. */
     private static final long AGREEMENT_MILLIS = 60_000;
 
-    /**
-     * The dependencies of the clock.
-     *
-     * @param epochMillis this node's wall clock
-     */
-    public record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            Messenger messenger,
-            Scheduler scheduler,
-            LongSupplier epochMillis) {}
-
     /** The offset of a member's clock from this node's monotonic clock, measured at monotonic time {@code atMillis}. */
     private record ClockOffset(long aheadMillis, long atMillis) {}
 
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final Messenger messenger;
+    private final Scheduler scheduler;
+    private final LongSupplier epochMillis;
 
     private final PeriodicTask task;
     private final Map<Member, ClockOffset> comparisons = new ConcurrentHashMap<>();
@@ -80,11 +72,19 @@ public final class PoolClock implements PoolTime {
     /** Whether a majority of the clocks has ever agreed. Until then, the estimate may be one wrong clock. */
     private volatile boolean hasAgreed;
 
-    /** Creates the clock; {@link #start} starts polling. */
-    public PoolClock(Parts parts) {
-        this.parts = parts;
-        this.cell = cellIn(parts.placement().get()).orElseThrow();
-        this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, parts.scheduler(), this::askAll)
+    /**
+     * Creates the clock; {@link #start} starts polling.
+     *
+     * @param epochMillis this node's wall clock
+     */
+    public PoolClock(Supplier<Placement> placement, Member self, Messenger messenger, Scheduler scheduler, LongSupplier epochMillis) {
+        this.placement = placement;
+        this.self = self;
+        this.messenger = messenger;
+        this.scheduler = scheduler;
+        this.epochMillis = epochMillis;
+        this.cell = cellIn(placement.get()).orElseThrow();
+        this.task = PeriodicTask.of("pool-clock", ASK_MILLIS, scheduler, this::askAll)
                 .withDelay(() -> ahead.isEmpty() ? ASK_SOON_MILLIS : ASK_MILLIS);
         compareOwn();
     }
@@ -112,17 +112,17 @@ public final class PoolClock implements PoolTime {
     @Override
     public long timestampMillis() {
         OptionalLong estimate = epochMillis(estimateAhead);
-        return estimate.isPresent() ? estimate.getAsLong() : parts.epochMillis().getAsLong();
+        return estimate.isPresent() ? estimate.getAsLong() : this.epochMillis.getAsLong();
     }
 
     private OptionalLong epochMillis(OptionalLong offset) {
-        return offset.isEmpty() ? offset : OptionalLong.of(parts.scheduler().nowMillis() + offset.getAsLong());
+        return offset.isEmpty() ? offset : OptionalLong.of(scheduler.nowMillis() + offset.getAsLong());
     }
 
     /** Returns how far this node's wall clock is ahead of the pool time. Empty whenever {@link #millis} is. */
     public OptionalLong ownAheadMillis() {
         OptionalLong now = millis();
-        return now.isEmpty() ? now : OptionalLong.of(parts.epochMillis().getAsLong() - now.getAsLong());
+        return now.isEmpty() ? now : OptionalLong.of(this.epochMillis.getAsLong() - now.getAsLong());
     }
 
     private synchronized void update(long now) {
@@ -153,33 +153,33 @@ public final class PoolClock implements PoolTime {
     /** Responds to a message of another member; never blocks, never fails. */
     public CompletionStage<byte[]> handle() {
         return CompletableFuture.completedFuture(ByteBuffer.allocate(Long.BYTES)
-                .putLong(parts.epochMillis().getAsLong())
+                .putLong(this.epochMillis.getAsLong())
                 .array());
     }
 
     /** New members are polled before their clocks count, so that the time stays known. */
     private void askAll() {
-        Placement placement = parts.placement().get();
+        Placement placement = this.placement.get();
         cell = cellIn(placement).orElse(cell);
         compareOwn();
-        Stream.concat(cell.stream(), placement.members().cell(parts.self().cell()).stream())
+        Stream.concat(cell.stream(), placement.members().cell(self.cell()).stream())
                 .distinct()
-                .filter(member -> !member.equals(parts.self()))
+                .filter(member -> !member.equals(self))
                 .forEach(this::ask);
     }
 
     /** Empty for a placement from before this member joined, which its catalogue may replay. */
     private Optional<List<Member>> cellIn(Placement placement) {
         return Stream.of(placement.formerMembers(), placement.members())
-                .filter(members -> members.contains(parts.self()))
+                .filter(members -> members.contains(self))
                 .findFirst()
-                .map(members -> members.cell(parts.self().cell()));
+                .map(members -> members.cell(self.cell()));
     }
 
     /** A member that does not respond is polled again in the next round. */
     private void ask(Member member) {
-        long asked = parts.scheduler().nowMillis();
-        parts.messenger()
+        long asked = scheduler.nowMillis();
+        messenger
                 .send(member.address(), MessageKind.CLOCK.withoutBody(), TIMEOUT)
                 .thenAccept(response -> {
                     if (response.length == Long.BYTES) {
@@ -189,12 +189,12 @@ public final class PoolClock implements PoolTime {
     }
 
     private void compareOwn() {
-        compare(parts.self(), parts.epochMillis().getAsLong(), parts.scheduler().nowMillis());
+        compare(self, this.epochMillis.getAsLong(), scheduler.nowMillis());
     }
 
     /** The other clock was read between request and response; assume the midpoint. */
     private void compare(Member member, long epochMillis, long askedMillis) {
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         if (now - askedMillis <= TIMEOUT.toMillis()) {
             comparisons.put(member, new ClockOffset(epochMillis - (askedMillis + now) / 2, now));
             update(now);

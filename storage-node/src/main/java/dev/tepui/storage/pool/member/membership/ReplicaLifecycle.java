@@ -32,14 +32,11 @@ import org.slf4j.LoggerFactory;
 final class ReplicaLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 
-    record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            NodeDirectory directory,
-            Consensus consensus,
-            ReplicaStates replicas) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final ReplicaStates replicas;
     private final MembershipClient calls;
     private final StateSources sources;
     private final SplitBootstrapper bootstraps;
@@ -50,12 +47,16 @@ final class ReplicaLifecycle {
     /** The groups that the record no longer lists, but whose data could not be deleted yet. */
     private final Set<Integer> undeleted = new TreeSet<>();
 
-    ReplicaLifecycle(Parts parts, MembershipClient calls, StateSources sources) {
+    ReplicaLifecycle(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, ReplicaStates replicas, MembershipClient calls, StateSources sources) {
         this.sources = sources;
-        this.parts = parts;
+        this.placement = placement;
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.replicas = replicas;
         this.calls = calls;
         this.bootstraps = new SplitBootstrapper(
-                parts.self(), parts.directory(), parts.consensus(), parts.replicas(), this::resume);
+                self, directory, consensus, replicas, this::resume);
     }
 
     /** Creates the replicas of groups that come from a split. */
@@ -67,16 +68,16 @@ final class ReplicaLifecycle {
     void recover() {
         if (record().bootstrap() == null) {
             Set<Integer> bootstrapped = record().origin() == Origin.FORMED
-                    ? Set.copyOf(parts.placement().get().groupsOf(parts.self()))
+                    ? Set.copyOf(this.placement.get().groupsOf(self))
                     : Set.of();
-            parts.directory().save(record().withBootstrap(bootstrapped));
+            directory.save(record().withBootstrap(bootstrapped));
         }
-        Set<Integer> lost = parts.consensus().lost(record().joined());
+        Set<Integer> lost = consensus.lost(record().joined());
         if (!lost.isEmpty()) {
             bootstraps.removeCompletedRecords();
             // Load the placement to find the other holders. The applied state is valid even if its log is damaged.
-            parts.replicas().open(Replica.CATALOGUE);
-            parts.replicas().close(Replica.CATALOGUE);
+            replicas.open(Replica.CATALOGUE);
+            replicas.close(Replica.CATALOGUE);
             lost.forEach(this::discardLost);
         }
     }
@@ -88,8 +89,8 @@ final class ReplicaLifecycle {
     private void discardLost(int group) {
         if (isLearner(group)) {
             // Has promised nothing.
-            parts.consensus().forget(group);
-            parts.replicas().remove(group);
+            consensus.forget(group);
+            replicas.remove(group);
         } else if (calls.otherHolders(group).isEmpty()) {
             throw new DataDirectoryException(
                     DataDirectoryException.Kind.DAMAGED,
@@ -98,7 +99,7 @@ final class ReplicaLifecycle {
                             + " raft/log-damaged");
         } else if (record().replicas().contains(group)) {
             LOG.warn("the Raft log is damaged; restoring the replica from the other members group={}", group);
-            parts.directory().save(record().without(group));
+            directory.save(record().without(group));
         }
     }
 
@@ -115,10 +116,10 @@ final class ReplicaLifecycle {
     void importState(int group, Path export) {
         if (stateless.contains(group) && record().replicas().contains(group)) {
             try {
-                long index = parts.replicas().open(group).importFrom(export).index();
+                long index = replicas.open(group).importFrom(export).index();
                 LOG.info("copied the state of a replica group={} index={}", group, index);
             } finally {
-                parts.replicas().close(group);
+                replicas.close(group);
             }
             stateless.remove(group);
         }
@@ -131,7 +132,7 @@ final class ReplicaLifecycle {
         }
         startReplica(group, record().bootstrap().contains(group));
         if (isHere(group)) {
-            parts.replicas().joined(group);
+            replicas.joined(group);
         }
     }
 
@@ -140,24 +141,24 @@ final class ReplicaLifecycle {
      * a leader may add it at any time, and the group may then need it even after a crash.
      */
     void restart(int group) {
-        bootstraps.clearOrigins(parts.placement().get(), group);
+        bootstraps.clearOrigins(this.placement.get(), group);
         forget(group);
-        parts.directory().save(record().withArriving(group));
+        directory.save(record().withArriving(group));
         startReplica(group, false);
     }
 
     /** Returns whether a replica that started empty is running and waiting to be added. */
     boolean isArriving(int group) {
         return record().arriving().contains(group)
-                && parts.consensus().replica(group).isPresent();
+                && consensus.replica(group).isPresent();
     }
 
     private void startReplica(int group, boolean bootstrap) {
-        Placement placement = parts.placement().get();
+        Placement placement = this.placement.get();
         boolean initial = bootstrap || isLearner(group);
         List<String> voters = initial ? addresses(bootstrappers(placement, group)) : List.of();
         List<String> learners = initial ? addresses(placement.learners(group)) : List.of();
-        Optional<StateMachine> opened = parts.replicas().openToRun(group);
+        Optional<StateMachine> opened = replicas.openToRun(group);
         try {
             if (opened.isPresent() && hasLostState(group, opened.get())) {
                 awaitState(group, opened.get().hasCompleteState());
@@ -166,29 +167,29 @@ final class ReplicaLifecycle {
             BooleanSupplier isOnlyCopy = () ->
                     group != Replica.CATALOGUE && calls.otherHolders(group).isEmpty();
             opened.map(state -> new OnlyCopyStateMachine(group, state, isOnlyCopy, sources))
-                    .ifPresent(state -> parts.consensus().start(new GroupSpec(group, voters, learners, state)));
+                    .ifPresent(state -> consensus.start(new GroupSpec(group, voters, learners, state)));
         } catch (RuntimeException failure) {
-            parts.replicas().close(group);
+            replicas.close(group);
             throw failure;
         }
     }
 
     /** Without other holders nothing can restore the state, and starting the replica reports that. */
     private boolean hasLostState(int group, StateMachine state) {
-        return !parts.consensus().canResume(group, state)
+        return !consensus.canResume(group, state)
                 && !calls.otherHolders(group).isEmpty();
     }
 
     private void awaitState(int group, boolean isComplete) {
         LOG.warn("the store lacks the state of a replica; restoring it from the other members group={}", group);
-        parts.replicas().close(group);
+        replicas.close(group);
         if (isLearner(group)) {
             forget(group);
             startReplica(group, false);
         } else {
             if (!isComplete) {
                 // The remains are of no use, and the new state may need their space.
-                parts.replicas().remove(group);
+                replicas.remove(group);
             }
             stateless.add(group);
         }
@@ -196,7 +197,7 @@ final class ReplicaLifecycle {
 
     /** A data group is bootstrapped by this node's cell, wherever it is now; the catalogue by the first cell. */
     private List<Member> bootstrappers(Placement placement, int group) {
-        int cell = group == Replica.CATALOGUE ? 0 : parts.self().cell();
+        int cell = group == Replica.CATALOGUE ? 0 : self.cell();
         // The engine must know if a learner's log may have a single voter.
         boolean mayFollowOneVoter =
                 isLearner(group) && placement.formerMembers().zones().size() == 1;
@@ -204,16 +205,16 @@ final class ReplicaLifecycle {
     }
 
     void stopReplica(int group) {
-        parts.consensus().stop(group);
-        parts.replicas().close(group);
+        consensus.stop(group);
+        replicas.close(group);
     }
 
     void forget(int group) {
         bootstraps.removeCompletedRecords();
-        parts.directory().save(record().without(group));
+        directory.save(record().without(group));
         undeleted.add(group);
-        parts.consensus().forget(group);
-        parts.replicas().remove(group);
+        consensus.forget(group);
+        replicas.remove(group);
         stateless.remove(group);
         undeleted.remove(group);
     }
@@ -221,7 +222,7 @@ final class ReplicaLifecycle {
     /** Deletes what {@link #forget} could not, for example because of a read error. */
     void retryDeletions() {
         undeleted.removeIf(group -> record().replicas().contains(group)
-                || parts.consensus().replica(group).isPresent());
+                || consensus.replica(group).isPresent());
         for (int group : List.copyOf(undeleted)) {
             try {
                 forget(group);
@@ -238,28 +239,28 @@ final class ReplicaLifecycle {
      */
     void noteConfigurations() {
         Set<Integer> now = record().bootstrap().stream()
-                .filter(group -> parts.consensus()
+                .filter(group -> consensus
                         .replica(group)
                         .map(replica -> replica.status().committedIndex() > 0)
                         .orElse(false))
                 .collect(Collectors.toSet());
         if (!now.isEmpty()) {
-            parts.directory().save(record().withJoined(now));
+            directory.save(record().withJoined(now));
         }
     }
 
     void markJoined(int group) {
-        parts.directory().save(record().withJoined(Set.of(group)));
-        parts.replicas().joined(group);
+        directory.save(record().withJoined(Set.of(group)));
+        replicas.joined(group);
     }
 
     /** Depends only on the cell, so it also holds before the pool knows this node. */
     boolean isLearner(int group) {
-        return group == Replica.CATALOGUE && parts.self().cell() != 0;
+        return group == Replica.CATALOGUE && self.cell() != 0;
     }
 
     boolean leads(int group) {
-        return parts.consensus().replica(group).map(Replica::isLeader).orElse(false);
+        return consensus.replica(group).map(Replica::isLeader).orElse(false);
     }
 
     private static List<String> addresses(List<Member> members) {
@@ -267,6 +268,6 @@ final class ReplicaLifecycle {
     }
 
     private NodeRecord record() {
-        return parts.directory().node();
+        return directory.node();
     }
 }

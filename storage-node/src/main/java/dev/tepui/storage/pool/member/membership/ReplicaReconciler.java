@@ -60,8 +60,8 @@ final class ReplicaReconciler {
         this.parts = parts;
         this.replicas = replicas;
         this.repair = new VoterRepair(
-                new VoterRepair.Parts(
-                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.scheduler()),
+                
+                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.scheduler(),
                 calls);
         this.rejoin = new ReplicaRejoiner(
                 new ReplicaRejoiner.Steps(

@@ -21,32 +21,33 @@ final class VoterRepair {
     /** Much longer than an election. */
     private static final Duration LEADERLESS = Duration.ofSeconds(10);
 
-    record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            NodeDirectory directory,
-            Consensus consensus,
-            Scheduler scheduler) {}
-
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+    private final Member self;
+    private final NodeDirectory directory;
+    private final Consensus consensus;
+    private final Scheduler scheduler;
     private final MembershipClient calls;
 
     /** For each group without a leader, the time of the next request. */
     private final Map<Integer, Long> dueMillis = new HashMap<>();
 
-    VoterRepair(Parts parts, MembershipClient calls) {
-        this.parts = parts;
+    VoterRepair(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, Scheduler scheduler, MembershipClient calls) {
+        this.placement = placement;
+        this.self = self;
+        this.directory = directory;
+        this.consensus = consensus;
+        this.scheduler = scheduler;
         this.calls = calls;
     }
 
     void poll() {
-        List<Integer> leaderless = parts.consensus().replicas().stream()
+        List<Integer> leaderless = consensus.replicas().stream()
                 .filter(replica -> replica.leader().isEmpty())
                 .map(Replica::group)
                 .filter(this::shouldVote)
                 .toList();
         dueMillis.keySet().retainAll(leaderless);
-        long now = parts.scheduler().nowMillis();
+        long now = scheduler.nowMillis();
         for (int group : leaderless) {
             if (dueMillis.computeIfAbsent(group, first -> now + LEADERLESS.toMillis()) <= now) {
                 dueMillis.remove(group);
@@ -57,9 +58,9 @@ final class VoterRepair {
     }
 
     private boolean shouldVote(int group) {
-        Placement placement = parts.placement().get();
-        return parts.directory().node().joined().contains(group)
+        Placement placement = this.placement.get();
+        return directory.node().joined().contains(group)
                 && placement.knows(group)
-                && placement.isSettledOn(parts.self(), group);
+                && placement.isSettledOn(self, group);
     }
 }

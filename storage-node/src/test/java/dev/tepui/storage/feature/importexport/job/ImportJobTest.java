@@ -80,13 +80,13 @@ class ImportJobTest {
     }
 
     private void startJobs(ObjectStores stores) {
-        ImportJob importing = new ImportJob(new ImportJob.Parts(
+        ImportJob importing = new ImportJob(
                 pool,
                 runner,
                 pool,
                 stores,
                 new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
-                () -> MODEL));
+                () -> MODEL);
         jobs = new JobScheduler(
                 new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner),
                 Map.of(Job.Import.class, importing));

@@ -113,7 +113,7 @@ class RegionLinkTest {
     }
 
     private int listen(int wanted) {
-        server = new RegionServer(new RegionServer.Parts(
+        server = new RegionServer(
                 east::peers,
                 east.key(),
                 FakePoolTime.of(() -> EASTERN_MILLIS),
@@ -123,7 +123,7 @@ class RegionLinkTest {
                     return outcome;
                 },
                 request -> CompletableFuture.completedFuture(new ForwardedRequest.Response(null, "{}")),
-                executor));
+                executor);
         return server.start(vertx, HERE, wanted).toCompletableFuture().join();
     }
 
@@ -145,13 +145,13 @@ class RegionLinkTest {
     private RegionClient client(TestCa.Issued own) throws IOException {
         write(WEST, own, EAST, port, eastern);
         westernFiles = new RegionTls(directory.resolve(WEST), WEST);
-        return new RegionClient(new RegionClient.Parts(
+        return new RegionClient(
                 vertx,
                 new QuickTime(),
                 WEST,
                 westernFiles::peers,
                 westernFiles.key(),
-                FakePoolTime.of(() -> EASTERN_MILLIS - 5_000)));
+                FakePoolTime.of(() -> EASTERN_MILLIS - 5_000));
     }
 
     @AfterEach

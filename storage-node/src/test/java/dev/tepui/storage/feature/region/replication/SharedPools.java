@@ -151,16 +151,16 @@ final class SharedPools {
                             plain.capacities(),
                             plain.keyCounters(),
                             new Operations.Regions(this, new RealTime())));
-            responses = new RegionRequestHandler(new RegionRequestHandler.Parts(
+            responses = new RegionRequestHandler(
                     name,
                     pool,
                     pool,
                     () -> DEFINITIONS,
                     FakePoolTime.of(pool::nowMillis),
                     new AntiEntropyResponder(pool, pool::current, Runnable::run),
-                    new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, time, 0)));
-            arriving = new InboundItemRouter(new InboundItemRouter.Parts(
-                    pool, pool::current, new FakePoolTime(OptionalLong::empty), RegionObserver.NONE));
+                    new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, time, 0));
+            arriving = new InboundItemRouter(
+                    pool, pool::current, new FakePoolTime(OptionalLong::empty), RegionObserver.NONE);
         }
 
         private void start() {
@@ -175,11 +175,11 @@ final class SharedPools {
                     new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), Runnable::run, DeliveryObserver.NONE),
                     new DeliveryScheduler.Scope(pool::current, sending::of, group -> true));
             deliveries.start();
-            new RegionBacklogLimiter(new RegionBacklogLimiter.Parts(
-                            pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS))
+            new RegionBacklogLimiter(
+                            pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS)
                     .start();
             new TableStepRunner(List.of(new VersionCleanupStep(pool)), pool::current, () -> true, time).start();
-            new RegionPeerPoller(new RegionPeerPoller.Parts(
+            new RegionPeerPoller(
                             name,
                             this,
                             pool,
@@ -188,7 +188,7 @@ final class SharedPools {
                             FakePoolTime.of(pool::nowMillis),
                             time,
                             new SharedSettingsSync(
-                                    new SharedSettingsSync.Parts(() -> DEFINITIONS, pool::current, pool, time))))
+                                    () -> DEFINITIONS, pool::current, pool, time))
                     .start();
         }
 

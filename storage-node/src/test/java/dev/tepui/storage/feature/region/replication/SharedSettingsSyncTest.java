@@ -48,11 +48,11 @@ class SharedSettingsSyncTest {
     private final VirtualTime time = new VirtualTime();
     private final List<TableChange> asked = new ArrayList<>();
     private int poolVersion = PoolFeature.FENCES.since();
-    private final SharedSettingsSync following = new SharedSettingsSync(new SharedSettingsSync.Parts(
+    private final SharedSettingsSync following = new SharedSettingsSync(
             () -> DEFINITIONS,
             () -> new Catalogue(1, new TreeMap<>(), SweepSettings.STANDARD, null, poolVersion),
             new Rejecting(),
-            time));
+            time);
 
     /** An operator whose resources are applied by another field manager. */
     private final class Rejecting implements Provisioning {

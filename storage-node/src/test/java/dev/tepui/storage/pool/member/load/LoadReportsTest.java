@@ -66,7 +66,7 @@ class LoadReportsTest {
     }
 
     private void start(Member member) {
-        LoadReports reports = new LoadReports(new LoadReports.Parts(
+        LoadReports reports = new LoadReports(
                 placements,
                 member,
                 () -> groups.stream().map(group -> group.at(member.address())).toList(),
@@ -74,7 +74,7 @@ class LoadReportsTest {
                 time,
                 new CpuUsage(() -> 2, () -> usedNanos, () -> -1, () -> -1),
                 group -> 0,
-                () -> new Disk(100, 90, false, false)));
+                () -> new Disk(100, 90, false, false));
         network.at(member.address()).handle(reports::handle);
         members.put(member.host(), reports);
         reports.start();

@@ -141,13 +141,13 @@ final class FakePool {
                     () -> ready);
             membership = new Membership(parts, new NoRepairs());
             leadership = new LeadershipBalancer(
-                    new LeadershipBalancer.Parts(
+                    
                             parts.placement(),
                             parts.self(),
                             parts.consensus(),
                             parts.scheduler(),
                             parts.ready(),
-                            membership::pollReadiness),
+                            membership::pollReadiness,
                     (where, group) -> Optional.of(PreferredLeaders.of(where, group)));
             messages = new MessageDispatcher();
             membership.registerHandlers(messages);

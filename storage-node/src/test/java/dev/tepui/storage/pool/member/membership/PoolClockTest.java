@@ -33,12 +33,12 @@ class PoolClockTest {
         MemberList list = MemberList.parse(members, 8010);
         for (Member member : list.members()) {
             Messenger messenger = network.at(member.address());
-            PoolClock clock = new PoolClock(new PoolClock.Parts(
+            PoolClock clock = new PoolClock(
                     () -> Placement.initial(list, 1),
                     member,
                     messenger,
                     time,
-                    () -> right() + wrongBy.getOrDefault(member.host(), 0L)));
+                    () -> right() + wrongBy.getOrDefault(member.host(), 0L));
             MessageDispatcher messages = new MessageDispatcher();
             clock.registerHandlers(messages);
             messenger.handle(messages);
