@@ -117,7 +117,7 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
         String annotate = Shell.command("  kubectl annotate --namespace", namespace, "storagepool/" + selection.name());
         String[] statefulSets = empty.stream()
                 .map(VolumeLabels::podOf)
-                .map(pod -> "statefulset/" + pod.substring(0, pod.lastIndexOf('-')))
+                .map(pod -> "statefulset/" + VolumeLabels.statefulSetOf(pod))
                 .distinct()
                 .toArray(String[]::new);
         return String.join(

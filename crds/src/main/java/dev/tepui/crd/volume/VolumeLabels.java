@@ -86,6 +86,11 @@ public final class VolumeLabels {
         return claim.getMetadata().getName().substring(claimOf("").length());
     }
 
+    /** The StatefulSet that a pod is named after. */
+    public static String statefulSetOf(String pod) {
+        return pod.substring(0, pod.lastIndexOf('-'));
+    }
+
     /** Matches the names of a pool's PVCs. Its groups are the zone and the cell. */
     public static Pattern claimPattern(String pool) {
         return Pattern.compile(Pattern.quote(claimOf(pool)) + "-(.+)-([0-9]{1,4})");

@@ -136,7 +136,7 @@ enum Accident {
         }
         for (String pod : displaced) {
             if (isTooSmall) {
-                cluster.workloads.deleteWithoutPods(pod.substring(0, pod.lastIndexOf('-')));
+                cluster.workloads.deleteWithoutPods(VolumeLabels.statefulSetOf(pod));
             }
             volumes.delete(VolumeLabels.claimOf(pod));
             cluster.workloads.deletePod(pod, ModelChecks.FAULT);

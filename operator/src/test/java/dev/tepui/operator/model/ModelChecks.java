@@ -85,7 +85,7 @@ final class ModelChecks {
     void beforeDeletion(PersistentVolumeClaim claim) {
         String pod = VolumeLabels.podOf(claim);
         String volume = claim.getSpec().getVolumeName();
-        StatefulSet set = cluster.workloads.sets.get(pod.substring(0, pod.lastIndexOf('-')));
+        StatefulSet set = cluster.workloads.sets.get(VolumeLabels.statefulSetOf(pod));
         if (volume == null || set == null || set.getSpec().getReplicas() == 0) {
             require(
                     !cluster.members.holdsReplica(volume),

@@ -1,5 +1,6 @@
 package dev.tepui.operator.model;
 
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.observe.MemberPod;
 import java.time.Instant;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class ModelPod {
     }
 
     String statefulSet() {
-        return name.substring(0, name.lastIndexOf('-'));
+        return VolumeLabels.statefulSetOf(name);
     }
 
     MemberPod observed() {

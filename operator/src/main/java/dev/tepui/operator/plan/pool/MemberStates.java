@@ -1,6 +1,7 @@
 package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -42,6 +43,7 @@ record MemberStates(
                 Member.of(observed.pool()).stream().collect(Collectors.toMap(Member::pod, Member::host));
         Predicate<String> responses = pod -> observed.respondingHosts().contains(hosts.get(pod));
         Map<String, MemberPod> pods = observed.pods();
+        Map<String, StatefulSet> sets = observed.statefulSets();
         List<String> damaged = observed.damagedMembers();
         Predicate<String> dependable = pod -> !leaves(pods.get(pod)) && !damaged.contains(pod);
         Predicate<String> reportsReady = pod -> observed.isReady(hosts.get(pod));
@@ -56,9 +58,7 @@ record MemberStates(
                 which(hosts, reportsReady.or(servesOtherGroups).and(dependable)),
                 which(hosts, responses.or(passesProbe).negate()),
                 which(pods, pod -> pods.get(pod).broken()),
-                which(
-                        pods,
-                        pod -> isStray(pods.get(pod), observed.statefulSets().get(zoneOf(pod)))),
+                which(pods, pod -> isStray(pods.get(pod), sets.get(VolumeLabels.statefulSetOf(pod)))),
                 formation.mayHoldData(),
                 scaling.groupsStay() && !PoolShape.of(observed.pool()).isChanging());
     }
@@ -69,11 +69,6 @@ record MemberStates(
 
     private static boolean leaves(MemberPod podOrNull) {
         return podOrNull != null && podOrNull.leaves();
-    }
-
-    /** The StatefulSet that a pod is named after. */
-    private static String zoneOf(String pod) {
-        return pod.substring(0, pod.lastIndexOf('-'));
     }
 
     private static boolean isStray(MemberPod pod, StatefulSet zone) {
