@@ -1,6 +1,8 @@
 package dev.tepui.crd.volume;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -74,6 +76,11 @@ public final class VolumeLabels {
     public static int generation(HasMetadata volume) {
         String value = get(volume, GENERATION);
         return value != null && value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
+    }
+
+    /** The size that a PVC or a volume claim template requests. */
+    public static Quantity requestedSize(PersistentVolumeClaim claim) {
+        return claim.getSpec().getResources().getRequests().get("storage");
     }
 
     /** The name of the PVC of a member's pod. */

@@ -116,8 +116,7 @@ public record VolumeSelection(
 
     /** Whether a PVC asks for more than a volume has, as those of a StatefulSet do during an expansion. */
     public static boolean isTooSmall(PersistentVolume volume, PersistentVolumeClaim claim) {
-        Quantity requested = claim.getSpec().getResources().getRequests().get("storage");
-        return capacity(volume).compareTo(requested) < 0;
+        return capacity(volume).compareTo(VolumeLabels.requestedSize(claim)) < 0;
     }
 
     /** The name of the PVC that a volume was bound to. */

@@ -123,9 +123,7 @@ public record DataVolume(
 
     static boolean isExpanding(PersistentVolumeClaim claim) {
         return capacityOf(claim)
-                .filter(size -> size.compareTo(
-                                claim.getSpec().getResources().getRequests().get("storage"))
-                        < 0)
+                .filter(size -> size.compareTo(VolumeLabels.requestedSize(claim)) < 0)
                 .isPresent();
     }
 

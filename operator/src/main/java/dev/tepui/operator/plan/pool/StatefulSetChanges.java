@@ -94,7 +94,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
             return new Next(new Wait(), "Waiting for the StatefulSet of " + member.pod() + ".");
         }
         boolean hasSize = set.getSpec().getVolumeClaimTemplates().stream()
-                .allMatch(template -> VolumeSizePlan.requested(template).compareTo(volumeSize) == 0);
+                .allMatch(template -> VolumeLabels.requestedSize(template).compareTo(volumeSize) == 0);
         return hasSize && new VolumeGoal(observed).providesClass(set) && !set.isMarkedForDeletion()
                 ? new Next(
                         new Discard(member, observed.claims().get(member.claim())),
@@ -108,7 +108,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
      */
     boolean requestsTooMuch(StatefulSet set) {
         return set.getSpec().getVolumeClaimTemplates().stream()
-                .anyMatch(template -> VolumeSizePlan.isLess(volumeSize, VolumeSizePlan.requested(template)));
+                .anyMatch(template -> VolumeSizePlan.isLess(volumeSize, VolumeLabels.requestedSize(template)));
     }
 
     /** The next step that gives a StatefulSet the present volume claim template. */

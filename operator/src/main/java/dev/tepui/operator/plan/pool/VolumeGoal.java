@@ -46,7 +46,7 @@ record VolumeGoal(ObservedPool observed) {
                 && Optional.ofNullable(observed.pool().getStatus())
                         .map(StoragePoolStatus::getStorage)
                         .map(PoolStorageStatus::size)
-                        .filter(wanted -> VolumeSizePlan.isLess(wanted, VolumeSizePlan.requested(claim)))
+                        .filter(wanted -> VolumeSizePlan.isLess(wanted, VolumeLabels.requestedSize(claim)))
                         .isEmpty();
     }
 
@@ -212,7 +212,7 @@ record VolumeGoal(ObservedPool observed) {
 
     /** A failed expansion may still succeed. Volumes that expand automatically may exceed the spec anyway. */
     private boolean mayBecomeLarger(PersistentVolumeClaim claim) {
-        return spec().growth() == null && VolumeSizePlan.isLess(spec().size(), VolumeSizePlan.requested(claim));
+        return spec().growth() == null && VolumeSizePlan.isLess(spec().size(), VolumeLabels.requestedSize(claim));
     }
 
     /** A PVC that is missing may be recreated from an outdated template. */

@@ -97,7 +97,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
         labels.put(VolumeLabels.STATE, state.name());
         Map<String, String> annotations = new TreeMap<>();
         annotations.put(
-                VolumeLabels.REQUESTED_SIZE, VolumeSizePlan.requested(claim).toString());
+                VolumeLabels.REQUESTED_SIZE, VolumeLabels.requestedSize(claim).toString());
         if (hasRecord && PoolRecord.of(claim).filter(pool::hasContentOf).isEmpty()) {
             annotations.put(VolumeLabels.RECORD, pool.toJson());
         } else if (hasRecord) {

@@ -1,5 +1,7 @@
 package dev.tepui.operator.plan.pool;
 
+import static dev.tepui.crd.volume.VolumeLabels.requestedSize;
+
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
 import dev.tepui.operator.observe.DataVolume;
@@ -12,7 +14,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,6 @@ public record VolumeSizePlan(
     private static final List<String> RESIZE_CONDITIONS =
             List.of("ControllerResizeError", "NodeResizeError", "FileSystemResizePending", "Resizing");
 
-    private static final String STORAGE = "storage";
     private static final String BOUND = "Bound";
 
     public static VolumeSizePlan decide(ObservedPool observed) {
@@ -47,8 +47,8 @@ public record VolumeSizePlan(
         // Kubernetes lets a request decrease only while it stays above the capacity.
         List<PersistentVolumeClaim> patches = claims.stream()
                 .filter(claim -> !goal.isIncreaseUnrecorded())
-                .filter(claim ->
-                        isLess(requested(claim), size) || isLess(size, requested(claim)) && isExpanding(claim, size))
+                .filter(claim -> isLess(requestedSize(claim), size)
+                        || isLess(size, requestedSize(claim)) && isExpanding(claim, size))
                 .map(claim -> expanded(claim, size))
                 .toList();
         List<PersistentVolumeClaim> expanding =
@@ -69,14 +69,14 @@ public record VolumeSizePlan(
         PoolStorage storage = observed.pool().getSpec().getStorage();
         Quantity size = storage.size();
         for (PersistentVolumeClaim claim : claims) {
-            Quantity kept = goal.keepsRequest(claim) ? requested(claim) : granted(claim);
+            Quantity kept = goal.keepsRequest(claim) ? requestedSize(claim) : granted(claim);
             size = isLess(size, kept) ? kept : size;
         }
         Quantity largest = size;
         PoolStorageGrowth growth = storage.growth();
         // The disk usage of a member whose expansion is still in progress is not meaningful.
-        boolean settled =
-                claims.stream().noneMatch(claim -> isLess(requested(claim), largest) || isExpanding(claim, largest));
+        boolean settled = claims.stream()
+                .noneMatch(claim -> isLess(requestedSize(claim), largest) || isExpanding(claim, largest));
         boolean grows = growth != null
                 && settled
                 && isLess(largest, growth.limit())
@@ -108,7 +108,7 @@ public record VolumeSizePlan(
                 .endMetadata()
                 .withNewSpec()
                 .withNewResources()
-                .addToRequests(STORAGE, size)
+                .addToRequests("storage", size)
                 .endResources()
                 .endSpec()
                 .build();
@@ -133,16 +133,11 @@ public record VolumeSizePlan(
                 .findFirst();
     }
 
-    static Quantity requested(PersistentVolumeClaim claim) {
-        Map<String, Quantity> requests = claim.getSpec().getResources().getRequests();
-        return requests.get(STORAGE);
-    }
-
     /** The part of its request that a PVC has received. An unbound PVC will receive all of it. */
     static Quantity granted(PersistentVolumeClaim claim) {
         return DataVolume.capacityOf(claim)
-                .filter(capacity -> isLess(capacity, requested(claim)))
-                .orElse(requested(claim));
+                .filter(capacity -> isLess(capacity, requestedSize(claim)))
+                .orElse(requestedSize(claim));
     }
 
     static boolean isLess(Quantity one, Quantity other) {
