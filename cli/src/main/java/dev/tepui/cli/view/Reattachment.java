@@ -4,6 +4,7 @@ import dev.tepui.admin.text.Shell;
 import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.PoolZone;
+import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeSelection;
@@ -124,11 +125,11 @@ public record Reattachment(VolumeSelection selection, List<PersistentVolumeClaim
                 "\n",
                 "The StatefulSets create PVCs that are too large for them. Replace these PVCs, from which the members"
                         + " have never served, while the StatefulSets are absent:",
-                annotate + " tepui.dev/paused=true --overwrite",
+                annotate + " " + ConditionType.PAUSED_ANNOTATION + "=true --overwrite",
                 Shell.command(delete + " --cascade=orphan", statefulSets),
                 deleteClaims,
                 Shell.command("  kubectl tepui reattach --namespace", namespace, selection.name()),
-                annotate + " tepui.dev/paused-");
+                annotate + " " + ConditionType.PAUSED_ANNOTATION + "-");
     }
 
     private String nextStep(PoolRecord pool) {

@@ -1,6 +1,7 @@
 package dev.tepui.operator.naming;
 
 import dev.tepui.crd.kept.CreationRequest;
+import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +92,6 @@ public final class Annotations {
     /** On a resource: what happens to the underlying table or backup when the resource is deleted. */
     public static final String OWN_DELETION_POLICY = "tepui.dev/deletion-policy";
 
-    private static final String PAUSED = "tepui.dev/paused";
     private static final String REQUESTED_AT = "tepui.dev/reconcile-requested-at";
     private static final String CERTIFICATES_REQUESTED_AT = "tepui.dev/certificates-requested-at";
 
@@ -113,7 +113,7 @@ public final class Annotations {
 
     /** Whether reconciliation is paused for the resource and the object that it represents. */
     public static boolean isPaused(HasMetadata resource) {
-        return Boolean.parseBoolean(all(resource).get(PAUSED));
+        return Boolean.parseBoolean(all(resource).get(ConditionType.PAUSED_ANNOTATION));
     }
 
     /** Whether deleting a Table may lose writes that other regions have not received. */

@@ -10,8 +10,8 @@ import java.util.List;
  * @param message a sentence for the user; stable while nothing changes, because every change is a write
  */
 public record Fact(ConditionType type, Truth truth, ConditionReason reason, String message) {
-    static final String PAUSED =
-            "The annotation tepui.dev/paused is true: reconciliation is paused until you remove it.";
+    static final String PAUSED = "The annotation " + ConditionType.PAUSED_ANNOTATION
+            + " is true: reconciliation is paused until you remove it.";
 
     /** Value of a condition. */
     public enum Truth {

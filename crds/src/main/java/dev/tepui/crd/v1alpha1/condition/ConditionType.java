@@ -99,6 +99,9 @@ public enum ConditionType {
      */
     ADVISORY("ACK.Advisory");
 
+    /** The annotation that pauses the reconciliation of a resource while it is true. */
+    public static final String PAUSED_ANNOTATION = "tepui.dev/paused";
+
     private final String value;
 
     ConditionType(String value) {
