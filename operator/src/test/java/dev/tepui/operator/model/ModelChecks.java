@@ -4,6 +4,7 @@ import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
+import dev.tepui.operator.plan.pool.MemberChangePlan;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class ModelChecks {
     Instant lastFault = Instant.EPOCH;
     private final ModelCluster cluster;
 
-    /** The volumes whose copies the operator has deleted with the user's confirmation. */
+    /** The volumes whose copies the operator deletes, or has deleted, with the user's confirmation. */
     private final Set<String> confirmed = new HashSet<>();
 
     private int mislabelledTicks;
@@ -74,12 +75,18 @@ final class ModelChecks {
         return cluster.now().isBefore(lastFault.plus(REACTION));
     }
 
-    /** The operator marks a volume as superseded before it deletes the PVC, and no longer keeps it from then on. */
-    void beforeDiscarding(PersistentVolumeClaim claim) {
-        if (cluster.annotation(Annotations.CONFIRM_COPIES) != null
+    /**
+     * The operator marks a volume as superseded before it deletes the PVC, and no longer keeps it from then on. It
+     * withdraws the deletion by removing that mark.
+     */
+    void afterMarking(MemberChangePlan.Step step) {
+        if (step instanceof MemberChangePlan.Discard(var _, var claim)
+                && cluster.annotation(Annotations.CONFIRM_COPIES) != null
                 && cluster.members.holdsReplica(claim.getSpec().getVolumeName())) {
             confirmed.add(claim.getSpec().getVolumeName());
         }
+        confirmed.removeIf(name -> cluster.volumes.volumes.containsKey(name)
+                && !VolumeLabels.hasState(cluster.volumes.volumes.get(name), VolumeLabels.State.Superseded));
     }
 
     void beforeDeletion(PersistentVolumeClaim claim) {
@@ -109,7 +116,6 @@ final class ModelChecks {
             require(
                     !ModelCluster.MISTYPED_CLASS.equals(className),
                     "the copy on " + pod + " was deleted for a class that does not exist");
-            confirmed.add(volume);
         }
     }
 

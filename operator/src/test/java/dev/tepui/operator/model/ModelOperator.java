@@ -132,10 +132,8 @@ final class ModelOperator {
             protect(new VolumeProtection(pool, new PoolContent(cluster.content, true), ModelCluster.UNDO_PERIOD));
         }
         PoolPlan plan = PoolPlan.of(observed, desired(pool), cluster.now(), Duration.ofMinutes(5));
-        if (plan.change().step() instanceof MemberChangePlan.Discard discard) {
-            cluster.checks.beforeDiscarding(discard.claim());
-        }
         plan.marks().forEach(this::mark);
+        cluster.checks.afterMarking(plan.change().step());
         List<String> rejected = isKilled() ? null : apply(plan.apply());
         if (rejected == null || isKilled()) {
             return false;

@@ -57,6 +57,11 @@ class RandomChangesTest {
     }
 
     @Test
+    void shouldAcceptTheLossOfAVolumeThatIsMarkedForAConfirmedDeletion() {
+        assertThatCode(new RandomUser(540_002_125)::runWithAccidents).doesNotThrowAnyException();
+    }
+
+    @Test
     void shouldFinishNoChangeOfClassOnTheEmptyVolumesOfDeletedClaims() {
         assertThatCode(new RandomUser(500_902_387)::runWithAccidents).doesNotThrowAnyException();
     }
