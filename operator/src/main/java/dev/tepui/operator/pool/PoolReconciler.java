@@ -73,6 +73,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -166,43 +167,17 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
 
     @Override
     public UpdateControl<StoragePool> reconcile(StoragePool pool, Context<StoragePool> context) {
-        if (observer.isManagedByAnotherOperator(pool)) {
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
-        }
-        if (Annotations.isPaused(pool)) {
-            protector.protect(pool, context);
-            statusApplier.write(pool, PoolStatusOf.paused(pool, clock.instant()), context);
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
-        }
-        if (access.tryRecordOpenMode(pool, context)) {
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
-        }
-        if (AllowedAccessUpgrader.tryUpgrade(pool, context)) {
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
-        }
-        Optional<DesiredCells> cells = DesiredCells.initialCells(pool);
-        if (cells.isPresent()) {
-            if (PoolApplier.tryScale(pool, cells.get(), context.getClient())) {
-                statusApplier.report(pool, PoolStatusOf.scaled(pool, cells.get()), context);
-            }
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(WHILE_STARTING);
-        }
-        Optional<Duration> notStarted = Member.areBootstrapped(pool) ? Optional.empty() : prepare(pool, context);
-        if (notStarted.isPresent()) {
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(notStarted.get());
+        Optional<Duration> postponed = prepare(pool, context);
+        if (postponed.isPresent()) {
+            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(postponed.get());
         }
         ObservedPool observed = observer.observe(pool, context);
         // After the observation, so that every volume to which the plan moves replicas is protected.
         Optional<Fact> protection = protector.protect(pool, context);
         DesiredTls tls = certificates.apply(observed, context);
-        List<String> missing = KeySecret.problems(pool, observed.statefulSets().values(), context.getClient());
-        NodeDefaults defaults = settings.defaults()
-                .with(NamespaceIds.of(pool, observed.statefulSets().values(), context.getClient()));
-        DesiredPool desired = DesiredPool.of(pool, defaults, tls, observed.statefulSets(), missing);
+        DesiredPool objects = desiredObjects(pool, observed.statefulSets(), tls, context);
         ClientAccess.Settled clients = access.settle(pool, observed.access(), observed.statuses(), context);
-        if (clients.hasFunctionSinks()) {
-            desired = desired.withRuntimeApi(pool);
-        }
+        DesiredPool desired = clients.hasFunctionSinks() ? objects.withRuntimeApi(pool) : objects;
         PoolPlan plan = PoolPlan.of(observed, desired, clock.instant(), settings.lostVolumeAfter());
         PoolOutcome outcome = applier.perform(plan, observed, clients.access(), regions.apply(pool, context), context);
         boolean transferLeadership = leadershipTransfers.isInFlight(observed);
@@ -210,23 +185,36 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         status.setTenants(clients.tenants());
         protection.ifPresent(fact -> VolumeProtectionFact.addTo(status, fact, pool, clock.instant()));
         boolean outdated = statusApplier.write(pool, status, context);
-        PoolStatusOf.newProblems(pool, outcome)
-                .forEach(problem -> statusApplier.report(problem.secret(), PoolStatusOf.unusable(problem), context));
-        outcome.notices().forEach(notice -> statusApplier.report(pool, notice, context));
-        PoolStatusOf.rebuilt(outcome).ifPresent(notice -> statusApplier.report(pool, notice, context));
-        outcome.scaled().ifPresent(scaled -> statusApplier.report(pool, PoolStatusOf.scaled(pool, scaled), context));
-        if (outdated) {
-            return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(AT_ONCE);
+        recordEvents(pool, outcome, context);
+        Duration next = outdated ? AT_ONCE : next(pool, status, tls, clients, transferLeadership);
+        return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(next);
+    }
+
+    /** Handles what precedes the observation. Returns when to reconcile again, unless the reconciliation continues. */
+    private Optional<Duration> prepare(StoragePool pool, Context<StoragePool> context) {
+        if (observer.isManagedByAnotherOperator(pool)) {
+            return Optional.of(settings.refresh());
         }
-        return UpdateControl.<StoragePool>noUpdate()
-                .rescheduleAfter(
-                        transferLeadership || hasAdvanced(pool, status) || clients.hasPendingTenants()
-                                ? WHILE_STARTING
-                                : next(pool, tls.changing() || !clients.areTenantsConfirmed(), status));
+        if (Annotations.isPaused(pool)) {
+            protector.protect(pool, context);
+            statusApplier.write(pool, PoolStatusOf.paused(pool, clock.instant()), context);
+            return Optional.of(settings.refresh());
+        }
+        if (access.tryRecordOpenMode(pool, context) || AllowedAccessUpgrader.tryUpgrade(pool, context)) {
+            return Optional.of(WHILE_STARTING);
+        }
+        Optional<DesiredCells> cells = DesiredCells.initialCells(pool);
+        if (cells.isPresent()) {
+            if (PoolApplier.tryScale(pool, cells.get(), context.getClient())) {
+                statusApplier.report(pool, PoolStatusOf.scaled(pool, cells.get()), context);
+            }
+            return Optional.of(WHILE_STARTING);
+        }
+        return Member.areBootstrapped(pool) ? Optional.empty() : prepareBootstrap(pool, context);
     }
 
     /** Handles what a pool finds before its bootstrap. Returns when to reconcile again, unless its members may run. */
-    private Optional<Duration> prepare(StoragePool pool, Context<StoragePool> context) {
+    private Optional<Duration> prepareBootstrap(StoragePool pool, Context<StoragePool> context) {
         NamespaceVolumes found = observer.observeEarlierVolumes(pool, context);
         Optional<VolumeReattachment> reattachment = VolumeReattachment.decide(pool, found);
         if (reattachment.isPresent() && protector.tryReattach(pool, reattachment.get())) {
@@ -265,6 +253,21 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                 yield Optional.of(BootstrapCorrection.REMADE);
             }
         };
+    }
+
+    private DesiredPool desiredObjects(
+            StoragePool pool, Map<String, StatefulSet> sets, DesiredTls tls, Context<StoragePool> context) {
+        List<String> missing = KeySecret.problems(pool, sets.values(), context.getClient());
+        NodeDefaults defaults = settings.defaults().with(NamespaceIds.of(pool, sets.values(), context.getClient()));
+        return DesiredPool.of(pool, defaults, tls, sets, missing);
+    }
+
+    private void recordEvents(StoragePool pool, PoolOutcome outcome, Context<StoragePool> context) {
+        PoolStatusOf.newProblems(pool, outcome)
+                .forEach(problem -> statusApplier.report(problem.secret(), PoolStatusOf.unusable(problem), context));
+        outcome.notices().forEach(notice -> statusApplier.report(pool, notice, context));
+        PoolStatusOf.rebuilt(outcome).ifPresent(notice -> statusApplier.report(pool, notice, context));
+        outcome.scaled().ifPresent(scaled -> statusApplier.report(pool, PoolStatusOf.scaled(pool, scaled), context));
     }
 
     @Override
@@ -312,7 +315,15 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
-    private Duration next(StoragePool pool, boolean isAccessChanging, StoragePoolStatus status) {
+    private Duration next(
+            StoragePool pool,
+            StoragePoolStatus status,
+            DesiredTls tls,
+            ClientAccess.Settled clients,
+            boolean transferLeadership) {
+        if (transferLeadership || hasAdvanced(pool, status) || clients.hasPendingTenants()) {
+            return WHILE_STARTING;
+        }
         if (Member.areHibernated(pool)) {
             return settings.refresh();
         }
@@ -327,7 +338,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         if (!formed || !scaled) {
             return WHILE_STARTING;
         }
-        boolean serving = !isAccessChanging
+        boolean serving = !tls.changing()
+                && clients.areTenantsConfirmed()
                 && !IntegrityStatusOf.isChanging(status.getIntegrity())
                 && !Conditions.isFalse(status.getConditions(), ConditionType.TABLES_RECOVERED)
                 && Conditions.isTrue(status.getConditions(), ConditionType.READY)
