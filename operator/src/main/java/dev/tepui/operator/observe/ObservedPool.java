@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.operator.naming.InitialGroupCount;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -89,6 +90,10 @@ public record ObservedPool(
         return PoolShape.recorded(pool)
                 .or(() -> PoolRecord.newest(claims.values().stream().flatMap(claim -> PoolRecord.of(claim).stream()))
                         .map(PoolRecord::membership));
+    }
+
+    public Optional<StatefulSet> statefulSet(String zone) {
+        return Optional.ofNullable(statefulSets.get(PoolNames.of(pool).statefulSet(zone)));
     }
 
     /** Returns a copy with what autoscaling needs. */

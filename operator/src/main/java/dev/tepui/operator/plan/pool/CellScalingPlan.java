@@ -9,7 +9,6 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.ObservedPool;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -140,8 +139,7 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
      * respond before the operator has seen its PVC, and so before its volume is protected.
      */
     private static boolean staysUp(Member member, ObservedPool observed) {
-        StatefulSet set =
-                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
+        StatefulSet set = observed.statefulSet(member.zone()).orElse(null);
         Long seen =
                 set == null || set.getStatus() == null ? null : set.getStatus().getObservedGeneration();
         return new ChangeSafety(observed).hasStarted(member)

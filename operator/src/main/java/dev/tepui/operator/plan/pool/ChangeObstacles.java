@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes what a change of members waits for, and what a user can do about it. Pure. */
-record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Instant now) {
+record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, ChangeSafety safety, Instant now) {
     static final String AWAITING_LEADERS = "Waiting for the leaders of all groups to confirm their members.";
 
     /** Kubernetes sets it on a PVC once a provisioner has to create the volume. */
@@ -46,33 +46,28 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Inst
     }
 
     Optional<String> notStarted(List<Member> arriving) {
-        ChangeSafety safety = new ChangeSafety(observed);
         List<Member> missing =
                 arriving.stream().filter(member -> !safety.hasStarted(member)).toList();
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Waiting for " + podsOf(missing) + " to start." + troubles() + roomAdvice(missing));
+        return waitingFor(missing, "start").map(message -> message + roomAdvice(missing));
     }
 
     /** A drained node can have several members, which must not wait for each other. */
     Optional<String> unhealthy(Stream<Member> members) {
-        ChangeSafety safety = new ChangeSafety(observed);
-        List<Member> unhealthy = members.filter(
-                        member -> !safety.isHealthy(member) && !requests.include(member, observed))
-                .toList();
-        return unhealthy.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Waiting for " + podsOf(unhealthy) + " to be ready." + troubles());
+        Stream<Member> unhealthy =
+                members.filter(member -> !safety.isHealthy(member) && !requests.include(member, observed));
+        return waitingFor(unhealthy.toList(), "be ready");
     }
 
     /** A rollout has not counted on the arriving members, which may restart at the same time. */
     Optional<String> restarting(Stream<Member> staying) {
-        ChangeSafety safety = new ChangeSafety(observed);
-        List<Member> released = staying.filter(member -> safety.isHealthy(member) && safety.mayRestart(member))
-                .toList();
-        return released.isEmpty()
+        Stream<Member> released = staying.filter(member -> safety.isHealthy(member) && safety.mayRestart(member));
+        return waitingFor(released.toList(), "restart");
+    }
+
+    private Optional<String> waitingFor(List<Member> members, String action) {
+        return members.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Waiting for " + podsOf(released) + " to restart." + troubles());
+                : Optional.of("Waiting for " + podsOf(members) + " to " + action + "." + troubles());
     }
 
     /** Fewer copies help only if the stand-in lacks a node. Without a volume for it, the member would get none. */

@@ -2,7 +2,6 @@ package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
@@ -68,8 +67,7 @@ record ChangeSafety(ObservedPool observed) {
 
     /** Whether a member's StatefulSet may have released it for a restart. */
     boolean mayRestart(Member member) {
-        StatefulSet set =
-                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
+        StatefulSet set = observed.statefulSet(member.zone()).orElse(null);
         if (set == null) {
             return true;
         }

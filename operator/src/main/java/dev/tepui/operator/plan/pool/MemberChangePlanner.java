@@ -1,6 +1,7 @@
 package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.NodeStatus.Placement;
+import dev.tepui.admin.PoolMembers;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.PoolZone;
@@ -9,9 +10,15 @@ import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
-import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Discard;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Move;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Recreate;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Remove;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Step;
+import dev.tepui.operator.plan.pool.MemberChangePlan.Stop;
 import dev.tepui.operator.plan.pool.MemberChangePlan.Wait;
+import dev.tepui.operator.plan.pool.StatefulSetChanges.Next;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -19,8 +26,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +37,20 @@ import java.util.stream.Stream;
  * edit and a new operator therefore need no steps of their own. Pure.
  */
 final class MemberChangePlanner {
+    /** The number of member lists before and after a decision, and the steps that it may take besides waiting. */
+    private record Transition(int fromLists, Phase phase, int toLists, Set<Class<?>> steps) {}
+
+    /** The legal transitions, besides waiting with the same members. Any phase can follow any other. */
+    private static final List<Transition> TRANSITIONS = List.of(
+            new Transition(1, Phase.Starting, 2, Set.of()),
+            new Transition(2, Phase.Starting, 2, Set.of(Recreate.class, Discard.class)),
+            new Transition(2, Phase.Moving, 2, Set.of(Move.class)),
+            new Transition(2, Phase.ReplacingVolume, 2, Set.of(Recreate.class, Discard.class)),
+            new Transition(2, Phase.Returning, 2, Set.of(Move.class)),
+            new Transition(2, Phase.Finishing, 1, Set.of()),
+            new Transition(1, Phase.ReplacingVolume, 1, Set.of(Recreate.class, Discard.class)),
+            new Transition(1, Phase.Finishing, 1, Set.of(Recreate.class, Discard.class, Stop.class, Remove.class)));
+
     private final ChangeContext change;
     private final ObservedPool observed;
     private final StoragePool pool;
@@ -37,236 +59,283 @@ final class MemberChangePlanner {
     private final VolumeGoal volumes;
     private final ChangeSafety safety;
     private final ChangeObstacles obstacles;
+    private final StatefulSetChanges sets;
 
     MemberChangePlanner(ObservedPool observed, CellScalingPlan scaling, Quantity volumeSize, Instant now) {
         this.observed = observed;
         this.scaling = scaling;
         pool = observed.pool();
-        shape = PoolShape.of(pool);
         change = ChangeContext.of(observed, volumeSize, now);
+        shape = change.shape();
         volumes = change.volumes();
         safety = change.safety();
         obstacles = change.obstacles();
+        sets = change.sets();
     }
 
     MemberChangePlan decide(BootstrapPlan formation) {
         boolean isFormed = formation instanceof BootstrapPlan.Formed;
         if (!Member.areBootstrapped(pool)) {
             // Only the next reconciliation checks the members against the spec.
-            return isFormed
-                    ? plan(isPending() ? change.await(Phase.Pending, ChangeObstacles.AWAITING_LEADERS) : done())
-                    : MemberChangePlan.NONE;
+            return isFormed ? pendingOrDone() : MemberChangePlan.NONE;
         }
         if (Member.areHibernated(pool)) {
-            return plan(done());
+            return done();
         }
-        return plan(replaceEmptyClaim()
-                .or(() -> safety.currentPlacement().filter(any -> isFormed).map(this::decide))
-                .orElseGet(this::awaitLeaders));
-    }
-
-    private ChangeDecision decide(Placement placement) {
-        return shape.isChanging()
-                ? new MemberMovePlanner(change).proceed(placement)
-                : unrecordedChange(placement)
-                        .map(change::start)
-                        .or(() -> change.sets().removeSurplus().map(next -> change.act(Phase.Finishing, next)))
-                        .orElseGet(this::begin);
-    }
-
-    private boolean isPending() {
-        return shape.isChanging()
-                || !change.hasZonesOfSpec(shape.zones())
-                || !outdatedMembers().isEmpty()
-                || outdatedSet().isPresent();
-    }
-
-    private ChangeDecision awaitLeaders() {
-        Optional<PoolMembership> before = PoolShape.recorded(pool).filter(state -> state.phase() != null);
-        return before.map(state -> new ChangeDecision(
-                        shape, state.phase(), new Wait(), ChangeObstacles.AWAITING_LEADERS, state.groupsLeft()))
-                .orElseGet(() -> isPending() ? change.await(Phase.Pending, ChangeObstacles.AWAITING_LEADERS) : done());
-    }
-
-    /** A PVC that never had a volume holds nothing, and may wait for a class that the spec no longer names. */
-    private Optional<ChangeDecision> replaceEmptyClaim() {
-        return Member.of(pool).stream()
-                .filter(member -> !member.host().equals(shape.standInHost()))
-                .filter(member -> change.claim(member)
-                        .filter(claim -> DataVolume.isEmpty(claim) && volumes.isOutdated(claim))
-                        .isPresent())
-                .findFirst()
-                .filter(any -> observed.volumes().supply().available() > 0)
-                .map(member -> change.act(Phase.ReplacingVolume, change.sets().discard(member)));
-    }
-
-    /** The status may have been lost, or a request may have taken effect after its timeout. */
-    private Optional<PoolShape> unrecordedChange(Placement placement) {
-        String former = placement.change() == null
-                ? placement.members()
-                : placement.change().former();
-        for (String list : List.of(placement.members(), former)) {
-            List<String> zones = Member.zonesIn(list);
-            List<String> hosts = Member.hostsIn(list);
-            if (!zones.equals(PoolShape.namesOf(shape.zones()))) {
-                // The volumes bind these members to their nodes.
-                return Optional.of(shape.changingTo(
-                        zones.stream().map(name -> new PoolZone(name, Map.of())).toList()));
-            }
-            if (hosts.contains(shape.standInHost())) {
-                List<Member> members =
-                        shape.withCells(hosts.size() / zones.size()).members();
-                return Optional.of(shape.withStandInFor(members.get(hosts.indexOf(shape.standInHost()))));
-            }
+        Optional<Member> empty = change.memberWithOutdatedEmptyClaim();
+        if (empty.isPresent() && observed.volumes().supply().available() > 0) {
+            return act(Phase.ReplacingVolume, sets.discard(empty.get()));
         }
-        return Optional.empty();
+        Optional<Placement> placement = safety.currentPlacement();
+        if (placement.isEmpty() || !isFormed) {
+            return awaitLeaders();
+        }
+        return shape.isChanging() ? proceed(placement.get()) : begin(placement.get());
     }
 
-    private ChangeDecision begin() {
+    private MemberChangePlan awaitLeaders() {
+        return PoolShape.recorded(pool)
+                .filter(state -> state.phase() != null)
+                .map(state -> transition(
+                        shape, state.phase(), Next.waiting(ChangeObstacles.AWAITING_LEADERS), state.groupsLeft()))
+                .orElseGet(this::pendingOrDone);
+    }
+
+    private MemberChangePlan pendingOrDone() {
+        return change.isPending() ? await(Phase.Pending, ChangeObstacles.AWAITING_LEADERS) : done();
+    }
+
+    private MemberChangePlan begin(Placement placement) {
+        Optional<PoolShape> unrecorded = change.unrecordedChange(placement);
+        if (unrecorded.isPresent()) {
+            return start(unrecorded.get());
+        }
+        Optional<Next> removal = sets.removeSurplus();
+        if (removal.isPresent()) {
+            return act(Phase.Finishing, removal.get());
+        }
         if (change.changesZonesFirst()) {
             return tryStart(shape.changingTo(pool.getSpec().getZones()));
         }
-        Optional<Member> next = outdatedMembers().stream()
+        Optional<Member> next = change.outdatedMembers().stream()
                 .min(Comparator.comparing(safety::isHealthy).thenComparing(member -> !change.isRequested(member)));
         if (next.isPresent()) {
             return beginReplacement(next.get());
         }
-        return obstacles
-                .missingConfirmation()
-                .or(change.requests()::obstacle)
-                .or(volumes::obstacle)
-                .map(obstacle -> change.await(Phase.Blocked, obstacle))
-                .or(() -> outdatedSet().map(this::updateTemplate))
-                .or(this::awaitEnd)
-                .orElseGet(this::done);
+        Optional<String> obstacle =
+                obstacles.missingConfirmation().or(change.requests()::obstacle).or(volumes::obstacle);
+        if (obstacle.isPresent()) {
+            return await(Phase.Blocked, obstacle.get());
+        }
+        return change.outdatedSet().map(this::updateTemplate).orElseGet(this::awaitEnd);
     }
 
-    private Optional<StatefulSet> outdatedSet() {
-        return shape.zones().stream()
-                .flatMap(zone -> change.statefulSet(zone.name()).stream())
-                .filter(set -> !volumes.hasClass(set) || change.sets().requestsTooMuch(set))
-                .findFirst();
+    private MemberChangePlan beginReplacement(Member member) {
+        Optional<String> shortage = volumes.shortage(change.replacesInPlace() ? 0 : 1);
+        if (shortage.isPresent()) {
+            return await(Phase.Blocked, shortage.get());
+        }
+        if (!change.isRequested(member) && safety.hasPendingRestarts()) {
+            return postpone(ChangeMessages.VOLUMES_AFTER_RESTART);
+        }
+        if (change.replacesInPlace()) {
+            return replaceInPlace(member);
+        }
+        if (sets.standInClaim()
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .isPresent()) {
+            // A pod on a lost node keeps it, and no new stand-in can start until it is gone.
+            return postpone(ChangeMessages.awaitingDeletion(shape.standInMember()));
+        }
+        return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
+                ? await(Phase.Blocked, ChangeMessages.RESERVED_ZONE)
+                : tryStart(shape.withStandInFor(member));
+    }
+
+    private MemberChangePlan replaceInPlace(Member member) {
+        Phase before = change.recordedPhase();
+        Phase phase = before == Phase.ReplacingVolume || before == Phase.Finishing ? Phase.Finishing : Phase.Pending;
+        Optional<String> obstacle =
+                obstacles.unhealthy(shape.members().stream().filter(other -> !other.equals(member)));
+        if (obstacle.isPresent()) {
+            return await(phase, obstacle.get());
+        }
+        return safety.keepsCopiesWithout(member, shape.zones().size() - 1)
+                ? act(Phase.ReplacingVolume, sets.discard(member))
+                : await(phase, ChangeMessages.awaitingCopies(member));
+    }
+
+    private MemberChangePlan tryStart(PoolShape changing) {
+        if (!Member.supportChanges(pool)) {
+            return await(Phase.Pending, ChangeMessages.AFTER_UPGRADE);
+        }
+        if (!scaling.isAtRest(pool) || scaling.cells() != shape.cells()) {
+            return postpone(ChangeMessages.AFTER_SCALING);
+        }
+        return obstacles
+                .unhealthy(shape.members().stream().filter(changing.nextMembers()::contains))
+                .map(obstacle -> await(Phase.Pending, obstacle))
+                .orElseGet(() -> start(changing));
+    }
+
+    /** Decides the next step of a change from the start of its new members until the replicas have moved. */
+    private MemberChangePlan proceed(Placement placement) {
+        boolean goesOn = shape.replaced()
+                .map(member -> change.needsStandIn(member, placement))
+                .orElseGet(() -> change.hasZonesOfSpec(shape.nextZones()) || change.cannotReturn(placement));
+        if (goesOn
+                && shape.replacing() != null
+                && observed.isUnplaced(shape.standInHost())
+                && change.confirmsFewerCopies()
+                && obstacles.lacksNodeForStandIn()) {
+            // The scheduler has found the class, or it would not have looked for a node.
+            return replaceInPlace(shape.replaced().orElseThrow());
+        }
+        if (change.hasZonesOfSpec(shape.nextZones())
+                && !shape.nextZones().equals(pool.getSpec().getZones())) {
+            // The selector of a new zone has been corrected.
+            return start(shape.changingTo(pool.getSpec().getZones()));
+        }
+        List<Member> goal = goesOn ? shape.nextMembers() : shape.members();
+        List<Member> former = goesOn ? shape.members() : shape.nextMembers();
+        List<Member> arriving =
+                goal.stream().filter(member -> !former.contains(member)).toList();
+        Phase moving = goesOn ? Phase.Moving : Phase.Returning;
+        if (!Member.list(goal).equals(placement.members())) {
+            Optional<Member> stuck =
+                    arriving.stream().filter(change::isStuckWithDeletedClaim).findFirst();
+            if (stuck.isPresent() && goesOn) {
+                return act(Phase.Starting, sets.discard(stuck.get()));
+            }
+            Optional<String> obstacle = change.obstacleToMove(goal, former, arriving);
+            if (obstacle.isPresent() && placement.change() == null) {
+                return await(goesOn ? Phase.Starting : Phase.Returning, obstacle.get());
+            }
+            Move move = new Move(new PoolMembers(Member.list(goal), placement.cells(), Member.list(former)));
+            return act(moving, new Next(move, ChangeMessages.REQUESTING_MOVE));
+        }
+        if (placement.change() != null) {
+            int left = placement.change().groupsLeft();
+            return transition(
+                    shape, moving, Next.waiting(ChangeMessages.moving(arriving, left) + obstacles.troubles()), left);
+        }
+        return safety.areOnlyVoters(goal) ? finish(goesOn, goal) : await(moving, ChangeObstacles.AWAITING_LEADERS);
+    }
+
+    /** Members that have left the placement still forward requests, so they run until the others serve clients. */
+    private MemberChangePlan finish(boolean goesOn, List<Member> goal) {
+        if (!goesOn) {
+            return goal.stream().anyMatch(safety::isHealthy)
+                    ? settle(shape.zones())
+                    : await(Phase.Returning, ChangeMessages.AWAITING_MEMBER);
+        }
+        Optional<String> obstacle = obstacles.unhealthy(change.needed(goal));
+        if (obstacle.isPresent()) {
+            return await(Phase.Moving, obstacle.get());
+        }
+        return shape.replaced().map(this::replaceVolume).orElseGet(() -> settle(shape.nextZones()));
+    }
+
+    private MemberChangePlan replaceVolume(Member member) {
+        Optional<String> shortage = volumes.shortage(0);
+        return shortage.isPresent() && !change.claim(member).orElseThrow().isMarkedForDeletion()
+                ? await(Phase.Blocked, shortage.get())
+                : act(Phase.ReplacingVolume, sets.discard(member));
     }
 
     /** Nothing depends on it yet, so it waits until the pool could lose the StatefulSet's pods. */
-    private ChangeDecision updateTemplate(StatefulSet set) {
+    private MemberChangePlan updateTemplate(StatefulSet set) {
         if (safety.hasPendingRestarts()) {
-            return change.await(
-                    Phase.Pending,
-                    "The volume claim templates are updated after the rolling restart." + obstacles.troubles());
+            return postpone(ChangeMessages.TEMPLATES_AFTER_RESTART);
         }
         return obstacles
                 .unhealthy(shape.members().stream())
-                .map(obstacle -> change.await(Phase.Finishing, obstacle))
-                .orElseGet(() -> change.act(Phase.Finishing, change.sets().recreate(set)));
+                .map(obstacle -> await(Phase.Finishing, obstacle))
+                .orElseGet(() -> act(Phase.Finishing, sets.recreate(set)));
     }
 
     /** A change has ended only when its last member is ready, even if it has had to wait since. */
-    private Optional<ChangeDecision> awaitEnd() {
-        Phase before = PoolShape.recorded(pool).map(PoolMembership::phase).orElse(null);
+    private MemberChangePlan awaitEnd() {
+        Phase before = change.recordedPhase();
         boolean wasWaiting = before == Phase.Pending || before == Phase.Blocked;
         Stream<Member> affected = shape.members().stream()
                 .filter(member -> !wasWaiting
                         || change.claim(member)
                                 .filter(claim -> VolumeLabels.hasState(claim, State.InUse))
                                 .isEmpty());
-        return obstacles
+        Optional<String> obstacle = obstacles
                 .unhealthy(affected)
                 .or(() -> shape.zones().stream()
-                        .filter(zone -> change.statefulSet(zone.name()).isEmpty())
-                        .map(zone -> "Waiting for the StatefulSet of the zone " + zone.name() + ".")
-                        .findFirst())
-                .filter(any -> before != null)
-                .map(obstacle -> change.await(Phase.Finishing, obstacle));
+                        .filter(zone -> observed.statefulSet(zone.name()).isEmpty())
+                        .map(ChangeMessages::awaitingStatefulSet)
+                        .findFirst());
+        return obstacle.isPresent() && before != null ? await(Phase.Finishing, obstacle.get()) : done();
     }
 
-    private ChangeDecision beginReplacement(Member member) {
-        Optional<String> shortage = volumes.shortage(change.replacesInPlace() ? 0 : 1);
-        if (shortage.isPresent()) {
-            return change.await(Phase.Blocked, shortage.get());
-        }
-        if (!change.isRequested(member) && safety.hasPendingRestarts()) {
-            return change.await(
-                    Phase.Pending, "The volumes are replaced after the rolling restart." + obstacles.troubles());
-        }
-        if (change.replacesInPlace()) {
-            return change.replaceInPlace(member);
-        }
-        if (change.sets()
-                .standInClaim()
-                .filter(PersistentVolumeClaim::isMarkedForDeletion)
-                .isPresent()) {
-            // A pod on a lost node keeps it, and no new stand-in can start until it is gone.
-            return change.await(
-                    Phase.Pending,
-                    "Waiting for the deletion of the PVC "
-                            + shape.standInMember().claim() + "." + obstacles.troubles());
-        }
-        return PoolShape.namesOf(shape.zones()).contains(PoolShape.STAND_IN)
-                ? change.await(Phase.Blocked, "To replace members, rename the zone " + PoolShape.STAND_IN + ".")
-                : tryStart(shape.withStandInFor(member));
+    private MemberChangePlan start(PoolShape changing) {
+        return transition(changing, Phase.Starting, Next.waiting(ChangeMessages.STARTING), null);
     }
 
-    private ChangeDecision tryStart(PoolShape changing) {
-        if (!Member.supportChanges(pool)) {
-            return change.await(
-                    Phase.Pending, "Zones and members can change when all members of the pool have been upgraded.");
-        }
-        if (!scaling.isAtRest(pool) || scaling.cells() != shape.cells()) {
-            return change.await(
-                    Phase.Pending, "The members change after the pool has finished scaling." + obstacles.troubles());
-        }
-        return obstacles
-                .unhealthy(shape.members().stream().filter(changing.nextMembers()::contains))
-                .map(obstacle -> change.await(Phase.Pending, obstacle))
-                .orElseGet(() -> change.start(changing));
+    private MemberChangePlan settle(List<PoolZone> zones) {
+        return transition(shape.settledIn(zones), Phase.Finishing, Next.waiting(ChangeMessages.FINISHING), null);
     }
 
-    private List<Member> outdatedMembers() {
-        return shape.members().stream().filter(change::isOutdated).toList();
+    private MemberChangePlan done() {
+        return await(null, null);
     }
 
-    private ChangeDecision done() {
-        return change.await(null, null);
+    private MemberChangePlan postpone(String message) {
+        return await(Phase.Pending, message + obstacles.troubles());
     }
 
-    private MemberChangePlan plan(ChangeDecision decision) {
-        PoolShape next = decision.shape();
-        boolean isDone = decision.phase() == null;
+    private MemberChangePlan await(Phase phase, String message) {
+        return act(phase, Next.waiting(message));
+    }
+
+    private MemberChangePlan act(Phase phase, Next next) {
+        return transition(shape, phase, next, null);
+    }
+
+    /**
+     * Every decision ends here. Throws unless it is one of the {@link #TRANSITIONS}.
+     *
+     * @param to the members that run from the next reconciliation on
+     * @param phase null if the pool equals its spec
+     * @param groupsLeft null unless groups are moving
+     */
+    private MemberChangePlan transition(PoolShape to, Phase phase, Next next, Integer groupsLeft) {
+        requireLegal(to, phase, next.step());
+        // The time stays unless the change has advanced. Waiting for something else is no progress.
         String progressTime = PoolShape.recorded(pool)
-                .filter(before -> !decision.advances(before))
+                .filter(before -> phase == before.phase()
+                        && Objects.equals(groupsLeft, before.groupsLeft())
+                        && Objects.equals(to.replacing(), before.replacing()))
                 .map(PoolMembership::lastProgressTime)
                 .orElseGet(() -> obstacles.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        String message = isDone
-                ? null
-                : subject(next)
-                        + decision.message()
-                        + obstacles.leavingZone(next)
-                        + obstacles.unconfirmedZones(decision.message());
-        return new MemberChangePlan(
-                new PoolMembership(
-                        next.zones(),
-                        next.nextZones(),
-                        next.replacing(),
-                        message,
-                        volumes.appliedClass(),
-                        volumes.appliedSize(),
-                        change.requests().all(),
-                        decision.phase(),
-                        decision.groupsLeft(),
-                        isDone ? null : progressTime,
-                        volumes.formerClass()),
-                decision.step());
+        PoolMembership status = new PoolMembership(
+                to.zones(),
+                to.nextZones(),
+                to.replacing(),
+                phase == null ? null : new ChangeMessages(change).complete(to, next.message()),
+                volumes.appliedClass(),
+                volumes.appliedSize(),
+                change.requests().all(),
+                phase,
+                groupsLeft,
+                phase == null ? null : progressTime,
+                volumes.formerClass());
+        return new MemberChangePlan(status, next.step());
     }
 
-    private String subject(PoolShape next) {
-        if (next.replacing() != null) {
-            long later = outdatedMembers().stream()
-                    .filter(member -> !member.pod().equals(next.replacing()))
-                    .count();
-            return "Replacing " + next.replacing() + (later == 0 ? ". " : ", and then " + later + " more. ");
+    private void requireLegal(PoolShape to, Phase phase, Step step) {
+        int fromLists = shape.isChanging() ? 2 : 1;
+        int toLists = to.isChanging() ? 2 : 1;
+        boolean isListed = TRANSITIONS.stream()
+                .filter(row -> row.fromLists() == fromLists && row.phase() == phase && row.toLists() == toLists)
+                .anyMatch(row -> step instanceof Wait || row.steps().contains(step.getClass()));
+        if (!isListed && !(step instanceof Wait && to.equals(shape))) {
+            throw new IllegalStateException("illegal transition of a change of members from=%s to=%s phase=%s step=%s"
+                    .formatted(shape, to, phase, step.getClass().getSimpleName()));
         }
-        List<PoolZone> goal = change.hasZonesOfSpec(next.nextZones()) ? next.nextZones() : next.zones();
-        return next.isChanging() ? "Changing to the zones " + String.join(", ", PoolShape.namesOf(goal)) + ". " : "";
     }
 }

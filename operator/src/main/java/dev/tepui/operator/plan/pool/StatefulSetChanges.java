@@ -2,7 +2,6 @@ package dev.tepui.operator.plan.pool;
 
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.MemberPod;
@@ -34,7 +33,11 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
     private static final Duration ADOPTION = Duration.ofSeconds(15);
 
     /** A step with the sentence that describes it. */
-    record Next(Step step, String message) {}
+    record Next(Step step, String message) {
+        static Next waiting(String message) {
+            return new Next(new Wait(), message);
+        }
+    }
 
     /** The next step that removes what is left of members that have left the pool; empty if there is nothing. */
     Optional<Next> removeSurplus() {
@@ -69,7 +72,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
 
     private Next remove(StatefulSet set, PoolShape shape) {
         if (!new ChangeSafety(observed).areOnlyVoters(shape.members())) {
-            return new Next(new Wait(), ChangeObstacles.AWAITING_LEADERS);
+            return Next.waiting(ChangeObstacles.AWAITING_LEADERS);
         }
         String name = set.getMetadata().getName();
         String message = "Removing the StatefulSet " + name + ".";
@@ -81,17 +84,14 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
         List<String> stuck = obstacles.stuckPods(pods);
         return stuck.size() == pods.size() && ZoneRollout.asFound(set).isObserved()
                 ? new Next(new Remove(set, stuck), message)
-                : new Next(
-                        new Wait(),
-                        pods.isEmpty() ? message : message + " Waiting for " + NameList.of(pods) + " to stop.");
+                : Next.waiting(pods.isEmpty() ? message : message + " Waiting for " + NameList.of(pods) + " to stop.");
     }
 
     /** The next step that gives a member a new PVC. */
     Next discard(Member member) {
-        StatefulSet set =
-                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(member.zone()));
+        StatefulSet set = observed.statefulSet(member.zone()).orElse(null);
         if (set == null) {
-            return new Next(new Wait(), "Waiting for the StatefulSet of " + member.pod() + ".");
+            return Next.waiting("Waiting for the StatefulSet of " + member.pod() + ".");
         }
         boolean hasSize = set.getSpec().getVolumeClaimTemplates().stream()
                 .allMatch(template -> VolumeLabels.requestedSize(template).compareTo(volumeSize) == 0);

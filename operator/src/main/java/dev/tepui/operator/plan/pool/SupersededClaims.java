@@ -6,7 +6,6 @@ import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.ObservedPool;
@@ -57,8 +56,7 @@ final class SupersededClaims {
         if (zone == null || zone.equals(PoolShape.STAND_IN)) {
             return false;
         }
-        StatefulSet set =
-                observed.statefulSets().get(PoolNames.of(observed.pool()).statefulSet(zone));
+        StatefulSet set = observed.statefulSet(zone).orElse(null);
         return set == null
                 || ZoneRollout.asFound(set).isObserved()
                         && !ZoneRollout.asFound(set).pods().contains(VolumeLabels.podOf(claim));

@@ -162,9 +162,8 @@ record VolumeGoal(ObservedPool observed) {
                 && !(observed.hasAllLeaders()
                         && holdsForAll(claim -> hasClass(claim) && !DataVolume.isEmpty(claim))
                         && shape.runningZones().stream()
-                                .map(zone -> observed.statefulSets()
-                                        .get(shape.names().statefulSet(zone.name())))
-                                .allMatch(set -> set != null && hasClass(set)));
+                                .map(zone -> observed.statefulSet(zone.name()))
+                                .allMatch(set -> set.isPresent() && hasClass(set.get())));
     }
 
     /**
