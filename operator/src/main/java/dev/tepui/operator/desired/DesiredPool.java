@@ -7,6 +7,7 @@ import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public record DesiredPool(
                 })
                 .toList();
         return new DesiredPool(
-                AdminSecret.withoutToken(pool),
+                adminSecretWithoutToken(pool),
                 shared(pool, settings, defaults),
                 DisruptionBudget.of(pool, existing.values()),
                 statefulSets,
@@ -102,5 +103,16 @@ public record DesiredPool(
     private static Optional<StatefulSet> existing(StoragePool pool, String zone, Map<String, StatefulSet> existing) {
         String name = PoolNames.of(pool).statefulSet(zone);
         return Optional.ofNullable(existing.get(name));
+    }
+
+    /**
+     * Builds the Secret for the admin API token. The desired state has no token: it is generated randomly when the
+     * Secret is created and is never replaced, because nodes that run with the old token would reject the operator.
+     */
+    private static Secret adminSecretWithoutToken(StoragePool pool) {
+        return new SecretBuilder()
+                .withMetadata(PoolObject.metadata(pool, PoolNames.of(pool).adminSecret()))
+                .withType("Opaque")
+                .build();
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.crd.definition.SpecInsights;
+import dev.tepui.crd.v1alpha1.ContributorInsights;
 import dev.tepui.crd.v1alpha1.TableSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ public record SpecChange(ObjectNode patch, List<SpecField> fields) {
         SpecPolicy.all(request).forEach(policy -> policy.change(spec, patch, fields));
         SpecIndexes indexes = new SpecIndexes(spec);
         fields.addAll(indexes.change(request, isApplied));
-        SpecInsightsChange.apply(request, spec, patch, indexes, fields);
+        applyInsights(request, spec, patch, indexes, fields);
         String unused = unusedIn(request.path("BillingMode"));
         if (unused != null) {
             if (spec.has(unused) && !isApplied.test(SpecField.of(unused))) {
@@ -138,5 +139,42 @@ public record SpecChange(ObjectNode patch, List<SpecField> fields) {
             case "PROVISIONED" -> "onDemandThroughput";
             default -> null;
         };
+    }
+
+    /** Translates an SDK's change of Contributor Insights into the patch of a spec, or into the spec's indexes. */
+    private static void applyInsights(
+            JsonNode request, JsonNode spec, ObjectNode patch, SpecIndexes indexes, List<SpecField> fields) {
+        for (JsonNode setting : request.path(SpecInsights.MEMBER)) {
+            if (setting.has(SpecInsights.INDEX_NAME)) {
+                String name = setting.get(SpecInsights.INDEX_NAME).asText();
+                ObjectNode index = indexes.global(name);
+                setInsights(setting, index, index)
+                        .forEach(field -> fields.add(SpecField.ofElement(IndexList.GLOBAL.field(), name)
+                                .with(field)));
+            } else {
+                setInsights(setting, spec, patch).forEach(field -> fields.add(SpecField.of(field)));
+            }
+        }
+    }
+
+    /** Returns the fields that change. ENABLE and ENABLED are the same value, as are DISABLE and DISABLED. */
+    private static List<String> setInsights(JsonNode setting, JsonNode present, ObjectNode changed) {
+        List<String> fields = new ArrayList<>();
+        if (!present.has(SpecInsights.FIELD)
+                || ContributorInsights.valueOf(present.get(SpecInsights.FIELD).asText())
+                                .isOn()
+                        != SpecInsights.enables(setting)) {
+            changed.put(
+                    SpecInsights.FIELD,
+                    (SpecInsights.enables(setting) ? ContributorInsights.ENABLED : ContributorInsights.DISABLED)
+                            .name());
+            fields.add(SpecInsights.FIELD);
+        }
+        if (setting.has(SpecInsights.MODE)
+                && !isSame(setting.get(SpecInsights.MODE), present.path(SpecInsights.MODE_FIELD))) {
+            changed.set(SpecInsights.MODE_FIELD, setting.get(SpecInsights.MODE));
+            fields.add(SpecInsights.MODE_FIELD);
+        }
+        return fields;
     }
 }

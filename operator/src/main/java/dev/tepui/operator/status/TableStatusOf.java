@@ -99,7 +99,7 @@ public final class TableStatusOf {
         SinkStatusOf.awaitingSecret(observed).ifPresent(all::add);
         notYetTracked(observed).ifPresent(all::add);
         EncryptionFact.advice(observed).ifPresent(all::add);
-        state.map(PolicyStatusOf::advice).ifPresent(all::addAll);
+        state.map(TableStatusOf::policyAdvice).ifPresent(all::addAll);
         advisory(all).ifPresent(facts::add);
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(table));
         Long generation = table.getMetadata().getGeneration();
@@ -464,5 +464,13 @@ public final class TableStatusOf {
         return Optional.ofNullable(table.getStatus())
                 .map(TableStatus::getConditions)
                 .orElse(List.of());
+    }
+
+    /** Computes the advice for the resource policies of a table and its stream. */
+    private static List<Advice> policyAdvice(TableState state) {
+        return Stream.ofNullable(state.policies())
+                .flatMap(policies -> policies.warnings().stream())
+                .map(warning -> new Advice(ConditionReason.RESOURCE_POLICY, "resourcePolicy: " + warning))
+                .toList();
     }
 }
