@@ -1,7 +1,7 @@
 package dev.tepui.cli.serve;
 
-import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.group.store.FailureText;
+import dev.tepui.storage.task.DirectoryTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -11,9 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The directory of a server without {@code --data}. The server locks a file in it for as long as it runs, so a later

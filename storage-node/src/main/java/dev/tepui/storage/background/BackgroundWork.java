@@ -140,11 +140,9 @@ public final class BackgroundWork implements AutoCloseable {
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
-        add(new TimeMarker(
-                groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner));
+        add(new TimeMarker(groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner));
         transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
-        add(new GroupRebalancer(
-                groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
+        add(new GroupRebalancer(groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
         add(new GroupMover(
                 groups,
                 pool.tables(),
@@ -209,7 +207,10 @@ public final class BackgroundWork implements AutoCloseable {
 
     private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
         return new ChangeLogTrimmer(
-                pool.groups(), pool.tables()::current, pool::leads, runner,
+                pool.groups(),
+                pool.tables()::current,
+                pool::leads,
+                runner,
                 new ChangeLogTrimmer.Retention(
                         pool.clock(), retentionMillis, Math.clamp(retentionMillis / 10, 200, TRIMMING_MAX_MILLIS)));
     }

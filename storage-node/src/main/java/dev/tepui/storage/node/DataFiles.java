@@ -1,6 +1,5 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
@@ -30,6 +29,7 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.integrity.damage.Incident;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.pool.integrity.damage.Quarantine;
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.pool.member.membership.NodeDirectory;
 import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.admission.Work;

@@ -36,8 +36,7 @@ final class RegionPort implements AutoCloseable {
         tls = configuration.regions().open(configuration.region());
         client = tls == null
                 ? null
-                : new RegionClient(
-                        vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolTime);
+                : new RegionClient(vertx, scheduler, configuration.region(), tls::peers, tls.key(), poolTime);
     }
 
     RegionLink link() {

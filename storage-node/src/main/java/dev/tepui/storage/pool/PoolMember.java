@@ -143,17 +143,15 @@ public final class PoolMember implements AutoCloseable {
                 locals::readingNanos,
                 resourcePressure::disk);
         leadership = new LeadershipBalancer(
-                
-                        placements,
-                        parts.self(),
-                        consensus,
-                        parts.scheduler(),
-                        parts.ready(),
-                        supervision.membership::pollReadiness,
+                placements,
+                parts.self(),
+                consensus,
+                parts.scheduler(),
+                parts.ready(),
+                supervision.membership::pollReadiness,
                 loads::leader);
 
-        clock = new PoolClock(
-                placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis);
+        clock = new PoolClock(placements, parts.self(), consensus.messenger(), parts.scheduler(), machine::epochMillis);
         tables = newTables();
         capacityClient = capacityClient();
         tokenBuckets = new LocalTokenBuckets(

@@ -72,18 +72,20 @@ final class ReplicaSupervision implements AutoCloseable {
                         parts.ready()),
                 repairs.sources());
         recovery = new ForcedRecovery(
-                
-                        parts.placements(),
-                        parts.self(),
-                        parts.directory(),
-                        parts.consensus(),
-                        stopped,
-                        parts.scheduler(),
-                        blocking,
+                parts.placements(),
+                parts.self(),
+                parts.directory(),
+                parts.consensus(),
+                stopped,
+                parts.scheduler(),
+                blocking,
                 locals);
         poisonEntries = new PoisonEntries(
-                
-                        parts.placements(), parts.self(), parts.consensus(), parts.scheduler(), blocking,
+                parts.placements(),
+                parts.self(),
+                parts.consensus(),
+                parts.scheduler(),
+                blocking,
                 stopped,
                 copy,
                 locals::catalogue);

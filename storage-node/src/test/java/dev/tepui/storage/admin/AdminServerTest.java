@@ -116,13 +116,12 @@ class AdminServerTest {
                         status,
                         membership,
                         new LeadershipBalancer(
-                                
-                                        parts.placement(),
-                                        parts.self(),
-                                        parts.consensus(),
-                                        parts.scheduler(),
-                                        parts.ready(),
-                                        membership::pollReadiness,
+                                parts.placement(),
+                                parts.self(),
+                                parts.consensus(),
+                                parts.scheduler(),
+                                parts.ready(),
+                                membership::pollReadiness,
                                 (where, group) -> Optional.empty()))
                 .register(routes);
         addPoolRoutes(routes, placement);

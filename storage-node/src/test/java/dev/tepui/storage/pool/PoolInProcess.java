@@ -144,8 +144,7 @@ final class PoolInProcess implements AutoCloseable {
                     new CpuUsage(() -> 1, () -> 0, () -> -1, () -> -1),
                     "local",
                     () -> pool != null && pool.readiness().ready()));
-            splitting = new SplitCoordinator(
-                    pool.groups(), placements, pool.loads()::loads, consensus::replica, time);
+            splitting = new SplitCoordinator(pool.groups(), placements, pool.loads()::loads, consensus::replica, time);
             moves = new GroupMover(
                     pool.groups(),
                     pool.tables(),

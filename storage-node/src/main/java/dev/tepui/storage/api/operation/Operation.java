@@ -16,8 +16,8 @@ public interface Operation {
 
     /**
      * Executes a request. To reject it, throws or fails with {@code error.ApiError}. If a group is unavailable, fails
-     * as {@code Groups} does. The stage is already complete if nothing had to be awaited. Otherwise it
-     * completes on a thread of the consensus engine, where dependent stages must do little work.
+     * as {@code Groups} does. The stage is already complete if nothing had to be awaited. Otherwise it completes on a
+     * thread of the consensus engine, where dependent stages must do little work.
      */
     CompletionStage<ResponseBody> handle(Call call);
 

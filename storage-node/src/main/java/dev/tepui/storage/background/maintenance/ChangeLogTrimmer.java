@@ -42,10 +42,13 @@ public final class ChangeLogTrimmer implements Worker {
     private final Retention retention;
     private final PeriodicTask task;
 
-    /**
-     * @param leads whether this node leads a group
-     */
-    public ChangeLogTrimmer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, Scheduler scheduler, Retention retention) {
+    /** @param leads whether this node leads a group */
+    public ChangeLogTrimmer(
+            Groups groups,
+            Supplier<Catalogue> catalogue,
+            IntPredicate leads,
+            Scheduler scheduler,
+            Retention retention) {
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
@@ -82,15 +85,13 @@ public final class ChangeLogTrimmer implements Worker {
     }
 
     private CompletionStage<Void> trim(Table table, int group) {
-        return groups
-                .read(group, new Read.GetCaptures(table.number()), false)
+        return groups.read(group, new Read.GetCaptures(table.number()), false)
                 .thenCompose(reply -> reply instanceof ReadReply.CapturesAre known
                         ? trimPosition(table, group, known)
                         : CompletableFuture.completedFuture(null))
                 .thenCompose(last -> last == null
                         ? CompletableFuture.completedFuture(null)
-                        : groups
-                                .write(group, new Command.TrimChanges(table.number(), last))
+                        : groups.write(group, new Command.TrimChanges(table.number(), last))
                                 .thenAccept(trimmed -> {}));
     }
 
@@ -114,8 +115,7 @@ public final class ChangeLogTrimmer implements Worker {
      */
     private CompletionStage<Position> lastExpiredPosition(Table table, int group, Position after, Position soFar) {
         long oldest = retention.poolTime().millisOrZero() - retention.retentionMillis();
-        return groups
-                .read(group, new Read.GetChanges(table.number(), after, PAGE_CHANGES, PAGE_BYTES), true)
+        return groups.read(group, new Read.GetChanges(table.number(), after, PAGE_CHANGES, PAGE_BYTES), true)
                 .thenCompose(reply -> {
                     Position last = soFar;
                     if (reply instanceof ReadReply.ChangesAre page) {

@@ -108,7 +108,14 @@ public final class ExpirySweeper implements Worker {
      * @param collectionMaxBytes the maximum size of an item collection
      * @param deleted is notified, on any thread, of the number of items deleted from a table
      */
-    public ExpirySweeper(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, PoolTime poolTime, BackgroundRunner runner, long collectionMaxBytes, ObjIntConsumer<String> deleted) {
+    public ExpirySweeper(
+            Groups groups,
+            Supplier<Catalogue> catalogue,
+            IntPredicate leads,
+            PoolTime poolTime,
+            BackgroundRunner runner,
+            long collectionMaxBytes,
+            ObjIntConsumer<String> deleted) {
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
@@ -144,10 +151,8 @@ public final class ExpirySweeper implements Worker {
                 .filter(table -> table.status() != Table.Status.DELETING)
                 .filter(table -> !table.isWriteProtected())
                 .toList());
-        List<Integer> led = IntStream.range(0, groups.count())
-                .filter(leads)
-                .boxed()
-                .toList();
+        List<Integer> led =
+                IntStream.range(0, groups.count()).filter(leads).boxed().toList();
         lags.keySet().retainAll(led);
         Set<Integer> numbers = tables.stream().map(Table::number).collect(Collectors.toSet());
         searches.keySet().removeIf(place -> !led.contains(place.group()) || !numbers.contains(place.table()));
@@ -174,9 +179,8 @@ public final class ExpirySweeper implements Worker {
             if (Math.abs(nowSeconds - last.endedSeconds()) < pauseSeconds) {
                 continue;
             }
-            lag = lag.thenCompose(
-                    before -> sweep(group, table, nowSeconds, runner.nowMillis() + PERIOD_MILLIS)
-                            .thenApply(here -> Math.max(before, here)));
+            lag = lag.thenCompose(before -> sweep(group, table, nowSeconds, runner.nowMillis() + PERIOD_MILLIS)
+                    .thenApply(here -> Math.max(before, here)));
         }
         return lag;
     }

@@ -50,7 +50,13 @@ public final class GroupMover implements Worker {
      * @param self this node's address
      * @param verifyLastCopy completes with whether a member has read its whole replica of a group without an error
      */
-    public GroupMover(Groups groups, Tables tables, Supplier<List<Replica>> replicas, String self, Scheduler scheduler, BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {
+    public GroupMover(
+            Groups groups,
+            Tables tables,
+            Supplier<List<Replica>> replicas,
+            String self,
+            Scheduler scheduler,
+            BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {
         this.groups = groups;
         this.tables = tables;
         this.replicas = replicas;
@@ -164,8 +170,7 @@ public final class GroupMover implements Worker {
     }
 
     private MemberChange nextChange(Placement placement, Replica leader) {
-        return MemberChange.next(
-                placement, leader.group(), leader.status().peers(), leader.reachableVoters(), self);
+        return MemberChange.next(placement, leader.group(), leader.status().peers(), leader.reachableVoters(), self);
     }
 
     /** Tries each candidate in turn, because the preferred one may be down and the others must not wait for it. */

@@ -36,7 +36,12 @@ public final class GroupRebalancer implements Worker {
      * @param loads the groups' load
      * @param leads whether this node leads a group
      */
-    public GroupRebalancer(Groups groups, Supplier<Placement> placement, Supplier<GroupLoads> loads, IntPredicate leads, Scheduler scheduler) {
+    public GroupRebalancer(
+            Groups groups,
+            Supplier<Placement> placement,
+            Supplier<GroupLoads> loads,
+            IntPredicate leads,
+            Scheduler scheduler) {
         this.groups = groups;
         this.placement = placement;
         this.loads = loads;

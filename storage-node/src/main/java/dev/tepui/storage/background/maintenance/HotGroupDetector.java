@@ -52,7 +52,15 @@ public final class HotGroupDetector implements Worker {
      * @param itemBytes the disk space of a group's items on this node
      * @param cpus the number of CPUs of a member
      */
-    public HotGroupDetector(Groups groups, Placements placements, Supplier<List<Replica>> replicas, IntFunction<List<Integer>> writtenHashes, IntToLongFunction itemBytes, LongSupplier reserveBytes, int cpus, Scheduler scheduler) {
+    public HotGroupDetector(
+            Groups groups,
+            Placements placements,
+            Supplier<List<Replica>> replicas,
+            IntFunction<List<Integer>> writtenHashes,
+            IntToLongFunction itemBytes,
+            LongSupplier reserveBytes,
+            int cpus,
+            Scheduler scheduler) {
         this.groups = groups;
         this.placements = placements;
         this.replicas = replicas;
@@ -103,16 +111,12 @@ public final class HotGroupDetector implements Worker {
         }
         GroupLoad load = new GroupLoad(busy, writtenHashes.apply(group));
         return SplitPolicy.forLoad(placement, group, load, cpus)
-                .or(() -> SplitPolicy.forSize(
-                        placement,
-                        group,
-                        itemBytes.applyAsLong(group),
-                        reserveBytes.getAsLong()));
+                .or(() ->
+                        SplitPolicy.forSize(placement, group, itemBytes.applyAsLong(group), reserveBytes.getAsLong()));
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {
-        return groups
-                .write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
+        return groups.write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
                 .thenAccept(reply -> LOG.info(
                         "requested the split of a hot or large group group={} firstHash={} reply={}",
                         wanted.group(),

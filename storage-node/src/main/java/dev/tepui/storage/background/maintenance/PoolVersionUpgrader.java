@@ -46,10 +46,14 @@ public final class PoolVersionUpgrader implements Worker {
     private final PeriodicTask task;
     private volatile List<String> keptBackBy = List.of();
 
-    /**
-     * @param leads whether this node leads a group
-     */
-    public PoolVersionUpgrader(Groups groups, Placements placements, IntPredicate leads, Member self, Messenger messenger, Scheduler scheduler) {
+    /** @param leads whether this node leads a group */
+    public PoolVersionUpgrader(
+            Groups groups,
+            Placements placements,
+            IntPredicate leads,
+            Member self,
+            Messenger messenger,
+            Scheduler scheduler) {
         this.groups = groups;
         this.placements = placements;
         this.leads = leads;
@@ -125,8 +129,7 @@ public final class PoolVersionUpgrader implements Worker {
             return CompletableFuture.completedFuture(null);
         }
         LOG.info("raising the pool version, which all members support version={}", version);
-        return groups
-                .write(Replica.CATALOGUE, new Command.RaiseVersion(version))
+        return groups.write(Replica.CATALOGUE, new Command.RaiseVersion(version))
                 .thenApply(reply -> null);
     }
 

@@ -68,10 +68,13 @@ public final class SplitCoordinator implements Worker {
     /** Why the catalogue rejected the last plan; null if it accepted it. A rejected plan is resubmitted repeatedly. */
     private volatile String obstacle;
 
-    /**
-     * @param replica returns this node's replica of a group
-     */
-    public SplitCoordinator(Groups groups, Placements placements, Supplier<GroupLoads> loads, IntFunction<Optional<Replica>> replica, Scheduler scheduler) {
+    /** @param replica returns this node's replica of a group */
+    public SplitCoordinator(
+            Groups groups,
+            Placements placements,
+            Supplier<GroupLoads> loads,
+            IntFunction<Optional<Replica>> replica,
+            Scheduler scheduler) {
         this.groups = groups;
         this.placements = placements;
         this.loads = loads;
@@ -124,8 +127,7 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> plan(PlannedSplit wanted) {
-        return groups
-                .write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
+        return groups.write(Replica.CATALOGUE, new Command.BeginSplit(wanted.group(), wanted.firstHash()))
                 .thenAccept(reply -> {
                     String reason = reply instanceof Reply.Rejected rejected ? rejected.message() : null;
                     if (reason != null && !reason.equals(obstacle)) {
@@ -151,11 +153,8 @@ public final class SplitCoordinator implements Worker {
 
     /** Sends one step at a time, so that a client's write waits for at most one. */
     private CompletionStage<Void> prepare(PlannedSplit planned, int child, long endMillis) {
-        return groups
-                .write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
-                .thenCompose(reply -> reply instanceof Reply.Done
-                                || closed
-                                || scheduler.nowMillis() >= endMillis
+        return groups.write(planned.group(), new Command.PrepareSplit(child, planned.firstHash()))
+                .thenCompose(reply -> reply instanceof Reply.Done || closed || scheduler.nowMillis() >= endMillis
                         ? nothing()
                         : scheduler.after(1).thenCompose(over -> prepare(planned, child, endMillis)));
     }
@@ -166,8 +165,8 @@ public final class SplitCoordinator implements Worker {
      */
     private CompletionStage<Reply.SplitAt> split(Replica leader, PlannedSplit planned, int child, int tries) {
         return leader.identities()
-                .thenCompose(voters -> groups
-                        .write(planned.group(), new Command.SplitGroup(child, planned.firstHash(), voters)))
+                .thenCompose(voters ->
+                        groups.write(planned.group(), new Command.SplitGroup(child, planned.firstHash(), voters)))
                 .thenCompose(reply -> {
                     if (reply instanceof Reply.SplitAt at) {
                         return CompletableFuture.completedFuture(at);
@@ -175,9 +174,7 @@ public final class SplitCoordinator implements Worker {
                     if (closed || tries >= TRIES) {
                         throw new OperationalException("group " + planned.group() + " cannot be split yet: " + reply);
                     }
-                    return scheduler
-                            .after(PAUSE_MILLIS)
-                            .thenCompose(over -> split(leader, planned, child, tries + 1));
+                    return scheduler.after(PAUSE_MILLIS).thenCompose(over -> split(leader, planned, child, tries + 1));
                 });
     }
 
@@ -196,19 +193,17 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> finish(Split split) {
-        return groups
-                .write(Replica.CATALOGUE, new Command.FinishSplit(split))
-                .thenAccept(reply -> {
-                    if (!(reply instanceof Reply.Done)) {
-                        throw new IllegalStateException("unexpected reply from the catalogue: " + reply);
-                    }
-                    completedSplits.incrementAndGet();
-                    LOG.info(
-                            "group split complete group={} newGroup={} firstHash={} logIndex={}",
-                            split.parent(),
-                            split.child(),
-                            split.firstHash(),
-                            split.index());
-                });
+        return groups.write(Replica.CATALOGUE, new Command.FinishSplit(split)).thenAccept(reply -> {
+            if (!(reply instanceof Reply.Done)) {
+                throw new IllegalStateException("unexpected reply from the catalogue: " + reply);
+            }
+            completedSplits.incrementAndGet();
+            LOG.info(
+                    "group split complete group={} newGroup={} firstHash={} logIndex={}",
+                    split.parent(),
+                    split.child(),
+                    split.firstHash(),
+                    split.index());
+        });
     }
 }

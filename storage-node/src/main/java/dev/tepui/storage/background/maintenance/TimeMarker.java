@@ -40,10 +40,14 @@ public final class TimeMarker implements Worker {
     private boolean archiving;
     private long lastRunMillis;
 
-    /**
-     * @param leads whether this node leads a group
-     */
-    public TimeMarker(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, PoolTime poolTime, PoolVersion poolVersion, Scheduler scheduler) {
+    /** @param leads whether this node leads a group */
+    public TimeMarker(
+            Groups groups,
+            Supplier<Catalogue> catalogue,
+            IntPredicate leads,
+            PoolTime poolTime,
+            PoolVersion poolVersion,
+            Scheduler scheduler) {
         this.groups = groups;
         this.leads = leads;
         this.poolTime = poolTime;

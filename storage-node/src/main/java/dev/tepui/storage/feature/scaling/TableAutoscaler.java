@@ -77,7 +77,14 @@ public final class TableAutoscaler implements Worker {
      * @param leads whether this node leads the catalogue
      * @param ids generates activity IDs
      */
-    public TableAutoscaler(Tables tables, ScalableTargets targets, Consumption consumption, BooleanSupplier leads, PoolTime poolTime, Supplier<UUID> ids, Scheduler scheduler) {
+    public TableAutoscaler(
+            Tables tables,
+            ScalableTargets targets,
+            Consumption consumption,
+            BooleanSupplier leads,
+            PoolTime poolTime,
+            Supplier<UUID> ids,
+            Scheduler scheduler) {
         this.tables = tables;
         this.targets = targets;
         this.consumption = consumption;
@@ -181,8 +188,7 @@ public final class TableAutoscaler implements Worker {
         ScalingDecision scaling = step.scaling();
         Throughput wanted =
                 of.units() == Units.READ ? new Throughput(scaling.units(), 0) : new Throughput(0, scaling.units());
-        return tables
-                .pinnedTo(table)
+        return tables.pinnedTo(table)
                 .change(of.table(), TableChange.ofUnits(of.index(), wanted))
                 .thenCompose(reply -> recordActivity(
                         of, activity(step, reply instanceof Reply.Rejected rejected ? rejected.message() : null, now)));
@@ -210,8 +216,7 @@ public final class TableAutoscaler implements Worker {
 
     /** Records an activity. Repeated identical failures are recorded once. */
     private CompletionStage<Void> recordActivity(ScalableDimension of, Activity activity) {
-        return targets
-                .change(
+        return targets.change(
                         of,
                         (catalogue, before) ->
                                 before == null || isRepeated(activity, before) ? before : before.after(activity))

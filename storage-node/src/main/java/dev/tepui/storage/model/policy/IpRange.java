@@ -3,12 +3,12 @@ package dev.tepui.storage.model.policy;
 import java.net.InetAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.Arrays;
 
 /** An IP address range in CIDR notation, such as {@code 10.0.0.0/8}. It never resolves a name. */
 public record IpRange(byte[] address, int bits) {
     /** The JDK would also accept brackets, and IPv4 addresses of fewer than four numbers. The zone is ignored. */
-    private static final Pattern ADDRESS = Pattern.compile("(\\d+(?:\\.\\d+){3})|([\\p{XDigit}]*:[\\p{XDigit}:.]*)(?:%.*)?");
+    private static final Pattern ADDRESS =
+            Pattern.compile("(\\d+(?:\\.\\d+){3})|([\\p{XDigit}]*:[\\p{XDigit}:.]*)(?:%.*)?");
 
     private static final Pattern BITS = Pattern.compile("\\d{1,4}");
 
@@ -46,7 +46,8 @@ public record IpRange(byte[] address, int bits) {
         Matcher literal = ADDRESS.matcher(text);
         try {
             return literal.matches()
-                    ? InetAddress.ofLiteral(literal.group(literal.group(1) == null ? 2 : 1)).getAddress()
+                    ? InetAddress.ofLiteral(literal.group(literal.group(1) == null ? 2 : 1))
+                            .getAddress()
                     : null;
         } catch (IllegalArgumentException invalid) {
             return null;

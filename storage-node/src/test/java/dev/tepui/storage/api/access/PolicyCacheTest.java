@@ -20,7 +20,11 @@ class PolicyCacheTest {
         Policy first = get(0);
         assertThat(get(0)).isSameAs(first);
 
-        List<Policy> parsed = IntStream.range(0, 100).mapToObj(PolicyCacheTest::get).toList();
-        assertThat(IntStream.range(0, 100).filter(id -> get(id) == parsed.get(id)).count()).isLessThan(50);
+        List<Policy> parsed =
+                IntStream.range(0, 100).mapToObj(PolicyCacheTest::get).toList();
+        assertThat(IntStream.range(0, 100)
+                        .filter(id -> get(id) == parsed.get(id))
+                        .count())
+                .isLessThan(50);
     }
 }

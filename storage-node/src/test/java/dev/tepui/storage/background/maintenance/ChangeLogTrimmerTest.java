@@ -42,7 +42,10 @@ class ChangeLogTrimmerTest {
                         + "'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],"
                         + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}}");
         new ChangeLogTrimmer(
-                        pool, pool::current, group -> leads, time,
+                        pool,
+                        pool::current,
+                        group -> leads,
+                        time,
                         new ChangeLogTrimmer.Retention(
                                 FakePoolTime.of(this::nowMillis), RETENTION_MILLIS, PERIOD_MILLIS))
                 .start();

@@ -25,8 +25,20 @@ class IpRangeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "1", "10.1", "1.2.3.256", "1.2.3.4.5", "1.2.3.4%eth0", "[::1]", "1:2", ":", "localhost", "::1/",
-                "::1/129", "1.2.3.4/+8", "1.2.3.4/8/8"
+                "",
+                "1",
+                "10.1",
+                "1.2.3.256",
+                "1.2.3.4.5",
+                "1.2.3.4%eth0",
+                "[::1]",
+                "1:2",
+                ":",
+                "localhost",
+                "::1/",
+                "::1/129",
+                "1.2.3.4/+8",
+                "1.2.3.4/8/8"
             })
     void shouldRejectOtherText(String text) {
         assertThat(IpRange.isAddress(text)).isFalse();

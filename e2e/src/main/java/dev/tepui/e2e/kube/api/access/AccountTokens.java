@@ -10,11 +10,8 @@ import dev.tepui.e2e.kube.api.error.ApiError;
 import dev.tepui.e2e.kube.api.error.Cause;
 import dev.tepui.e2e.kube.api.store.ObjectKey;
 import dev.tepui.e2e.kube.api.store.ObjectStore;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -74,7 +71,9 @@ public final class AccountTokens {
         about.set("serviceaccount", reference(account));
         claims.put("nbf", now.getEpochSecond());
         claims.put("sub", User.ofAccount(namespace, name).name());
-        response.putObject("status").put("token", key().sign(claims.toString())).put("expirationTimestamp", end.toString());
+        response.putObject("status")
+                .put("token", key().sign(claims.toString()))
+                .put("expirationTimestamp", end.toString());
         return response;
     }
 

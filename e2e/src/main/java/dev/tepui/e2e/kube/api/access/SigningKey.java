@@ -1,7 +1,5 @@
 package dev.tepui.e2e.kube.api.access;
 
-import java.text.ParseException;
-import java.util.Map;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -12,12 +10,8 @@ import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.Base64URL;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,14 +19,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
-import java.security.Signature;
 import java.security.interfaces.RSAPrivateCrtKey;
-import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.RSAPublicKeySpec;
-import java.util.Arrays;
-import java.util.Base64;
+import java.text.ParseException;
+import java.util.Map;
 import java.util.Optional;
 
 /** The RS256 key with which a cluster signs ServiceAccount tokens. */
@@ -87,7 +77,8 @@ final class SigningKey {
 
     /** Returns a token with these claims, which are JSON. */
     String sign(String claims) {
-        JWSObject token = new JWSObject(new JWSHeader.Builder(ALGORITHM).keyID(open.getKeyID()).build(), new Payload(claims));
+        JWSObject token = new JWSObject(
+                new JWSHeader.Builder(ALGORITHM).keyID(open.getKeyID()).build(), new Payload(claims));
         try {
             token.sign(new RSASSASigner(secret));
         } catch (JOSEException e) {
@@ -100,7 +91,9 @@ final class SigningKey {
     Optional<String> verify(String token) {
         try {
             JWSObject parsed = JWSObject.parse(token);
-            return parsed.verify(new RSASSAVerifier(open)) ? Optional.of(parsed.getPayload().toString()) : Optional.empty();
+            return parsed.verify(new RSASSAVerifier(open))
+                    ? Optional.of(parsed.getPayload().toString())
+                    : Optional.empty();
         } catch (ParseException | JOSEException invalid) {
             return Optional.empty();
         }

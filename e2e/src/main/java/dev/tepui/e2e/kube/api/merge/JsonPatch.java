@@ -1,12 +1,10 @@
 package dev.tepui.e2e.kube.api.merge;
 
-import io.fabric8.zjsonpatch.JsonPatchException;
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.e2e.kube.api.error.ApiError;
 import dev.tepui.e2e.kube.api.error.Cause;
+import io.fabric8.zjsonpatch.JsonPatchException;
 import java.util.List;
 
 /** JSON patch (RFC 6902): a list of add, remove, replace, move, copy and test. */

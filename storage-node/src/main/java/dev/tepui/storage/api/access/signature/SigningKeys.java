@@ -5,8 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
 import java.security.NoSuchAlgorithmException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -26,7 +24,8 @@ final class SigningKeys {
     }
 
     /** Initialized prototypes that are only cloned: cloning takes half as long as creating a new one. */
-    private final Cache<Origin, Mac> keys = Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
+    private final Cache<Origin, Mac> keys =
+            Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
 
     /** The HMAC of a text with the signing key for a secret and scope. */
     byte[] sign(String secret, Scope scope, String text) {

@@ -17,9 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -75,7 +73,8 @@ final class SessionCredentials implements Sessions {
     private final Supplier<AccessSettings> settings;
     private final Roles roles;
     private final SecureRandom random = new SecureRandom();
-    private final Cache<String, Opened> opened = Caffeine.newBuilder().maximumSize(OPEN_MAX).executor(Runnable::run).build();
+    private final Cache<String, Opened> opened =
+            Caffeine.newBuilder().maximumSize(OPEN_MAX).executor(Runnable::run).build();
 
     SessionCredentials(Supplier<AccessSettings> settings, Roles roles) {
         this.roles = roles;

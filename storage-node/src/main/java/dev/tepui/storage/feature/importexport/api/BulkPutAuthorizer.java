@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.importexport.api;
 
-import dev.tepui.storage.feature.importexport.bulk.BulkPutAccess;
-import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.StoredCallers;
 import dev.tepui.storage.api.operation.Call;
@@ -13,6 +11,8 @@ import dev.tepui.storage.api.operation.ReturnValues;
 import dev.tepui.storage.api.operation.TableAccess;
 import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.operation.registry.Operations;
+import dev.tepui.storage.feature.importexport.bulk.BulkPutAccess;
+import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;

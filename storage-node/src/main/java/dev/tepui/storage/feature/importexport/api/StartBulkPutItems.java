@@ -1,10 +1,10 @@
 package dev.tepui.storage.feature.importexport.api;
 
-import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.api.access.StoredCallers;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
+import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.importexport.bulk;
 
-import dev.tepui.storage.feature.importexport.api.StartBulkPutItems;
 import dev.tepui.storage.feature.importexport.format.Compression;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.identity.Account;

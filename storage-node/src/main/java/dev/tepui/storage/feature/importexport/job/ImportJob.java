@@ -47,10 +47,14 @@ final class ImportJob implements JobWork {
     private final ImportTableCreator newTable;
     private final Supplier<ApiModel> model;
 
-    /**
-     * @param model the API model, loaded with all operations of this version; it may not be available immediately
-     */
-    ImportJob(Groups groups, BackgroundRunner runner, Tables tables, ObjectStores stores, ImportTableCreator newTable, Supplier<ApiModel> model) {
+    /** @param model the API model, loaded with all operations of this version; it may not be available immediately */
+    ImportJob(
+            Groups groups,
+            BackgroundRunner runner,
+            Tables tables,
+            ObjectStores stores,
+            ImportTableCreator newTable,
+            Supplier<ApiModel> model) {
         this.groups = groups;
         this.runner = runner;
         this.tables = tables;
@@ -71,12 +75,10 @@ final class ImportJob implements JobWork {
         ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
         List<String> names = names(job, part, bucket, wanted);
         int number = files.table() == 0
-                ? newTable
-                        .create(
-                                job,
-                                wanted.table()
-                                        .withName(job.account()
-                                                .qualify(wanted.table().name())))
+                ? newTable.create(
+                        job,
+                        wanted.table()
+                                .withName(job.account().qualify(wanted.table().name())))
                 : files.table();
         Table table = tables.current().tables().values().stream()
                 .filter(one -> one.number() == number)
@@ -95,9 +97,7 @@ final class ImportJob implements JobWork {
 
     private ImportRequest parseRequest(Job job) {
         byte[] request = ((Job.Import) job.work()).request().getBytes(StandardCharsets.UTF_8);
-        return ImportRequest.of(
-                RequestReader.read(model.get().input("ImportTable"), request),
-                model.get());
+        return ImportRequest.of(RequestReader.read(model.get().input("ImportTable"), request), model.get());
     }
 
     /** The folder of error reports, inside the location that the pool or the tenant is confined to. */

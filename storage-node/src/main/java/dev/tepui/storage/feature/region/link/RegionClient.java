@@ -53,7 +53,13 @@ public final class RegionClient implements RegionLink, AutoCloseable {
      * @param peers the current peer regions
      * @param key presents this region's current certificate
      */
-    public RegionClient(Vertx vertx, Scheduler scheduler, String here, Supplier<RegionPeers> peers, X509ExtendedKeyManager key, PoolTime poolTime) {
+    public RegionClient(
+            Vertx vertx,
+            Scheduler scheduler,
+            String here,
+            Supplier<RegionPeers> peers,
+            X509ExtendedKeyManager key,
+            PoolTime poolTime) {
         this.vertx = vertx;
         this.scheduler = scheduler;
         this.here = here;
@@ -120,8 +126,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
     }
 
     private RegionConnection connection(String region) {
-        return connections.computeIfAbsent(
-                region, name -> new RegionConnection(vertx, here, name, peers, key));
+        return connections.computeIfAbsent(region, name -> new RegionConnection(vertx, here, name, peers, key));
     }
 
     @Override

@@ -110,7 +110,14 @@ public final class RegionServer {
      * @param requests executes an API request from a client in another region
      * @param executor runs slow work, such as decoding items
      */
-    public RegionServer(Supplier<RegionPeers> peers, X509ExtendedKeyManager key, PoolTime poolTime, RegionHost host, BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items, Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests, Executor executor) {
+    public RegionServer(
+            Supplier<RegionPeers> peers,
+            X509ExtendedKeyManager key,
+            PoolTime poolTime,
+            RegionHost host,
+            BiFunction<String, ItemBatch, CompletionStage<ItemBatch.Outcome>> items,
+            Function<ForwardedRequest, CompletionStage<ForwardedRequest.Response>> requests,
+            Executor executor) {
         this.peers = peers;
         this.key = key;
         this.poolTime = poolTime;
@@ -189,37 +196,31 @@ public final class RegionServer {
 
     private CompletionStage<byte[]> dispatch(HttpServerRequest request, String region) {
         return switch (request.method().name() + " " + request.path()) {
-            case "GET " + TIME ->
-                CompletableFuture.completedFuture(
-                        RegionJson.write(poolTime.millis()));
+            case "GET " + TIME -> CompletableFuture.completedFuture(RegionJson.write(poolTime.millis()));
             case "POST " + ITEMS -> items(request, region);
             case "POST " + HANDSHAKE ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> this.host.handleHandshake(from(region, RegionJson.handshake(body))),
-                                executor)
+                                body -> this.host.handleHandshake(from(region, RegionJson.handshake(body))), executor)
                         .thenApply(RegionJson::write);
             case "POST " + DEMAND ->
                 body(request)
                         .toCompletionStage()
-                        .thenComposeAsync(
-                                body -> this.host.handleRequest(region, RegionJson.request(body)), executor)
+                        .thenComposeAsync(body -> this.host.handleRequest(region, RegionJson.request(body)), executor)
                         .thenApply(RegionJson::write);
             case "POST " + ANTI_ENTROPY ->
                 body(request)
                         .toCompletionStage()
                         .thenComposeAsync(
-                                body -> this.host
-                                        .handleAntiEntropyQuery(region, AntiEntropyCodec.decode(body.getBytes())),
+                                body -> this.host.handleAntiEntropyQuery(
+                                        region, AntiEntropyCodec.decode(body.getBytes())),
                                 executor)
                         .thenApply(AntiEntropyCodec::encode);
             case "POST " + REQUEST ->
                 body(request)
                         .toCompletionStage()
-                        .thenComposeAsync(
-                                body -> requests.apply(ForwardedRequestJson.decodeRequest(body)),
-                                executor)
+                        .thenComposeAsync(body -> requests.apply(ForwardedRequestJson.decodeRequest(body)), executor)
                         .thenApply(ForwardedRequestJson::encodeResponse);
             default -> throw new IllegalArgumentException("this release does not support the path " + request.path());
         };
@@ -239,9 +240,7 @@ public final class RegionServer {
         return batchPermits.submit(() -> {
             request.resume();
             return body.toCompletionStage()
-                    .thenComposeAsync(
-                            bytes -> items.apply(region, ItemBatchCodec.decode(bytes.getBytes())),
-                            executor)
+                    .thenComposeAsync(bytes -> items.apply(region, ItemBatchCodec.decode(bytes.getBytes())), executor)
                     .thenApply(RegionJson::write);
         });
     }

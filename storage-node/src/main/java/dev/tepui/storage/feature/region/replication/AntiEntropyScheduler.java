@@ -68,7 +68,16 @@ public final class AntiEntropyScheduler implements AutoCloseable {
      * @param periodMillis the interval between runs for each table
      * @param peerVersions the pool version that a region has announced; empty until it has responded
      */
-    public AntiEntropyScheduler(Groups groups, Tables tables, BooleanSupplier leads, RegionLink link, PoolTime poolTime, RegionObserver observer, BackgroundRunner runner, long periodMillis, Function<String, OptionalInt> peerVersions) {
+    public AntiEntropyScheduler(
+            Groups groups,
+            Tables tables,
+            BooleanSupplier leads,
+            RegionLink link,
+            PoolTime poolTime,
+            RegionObserver observer,
+            BackgroundRunner runner,
+            long periodMillis,
+            Function<String, OptionalInt> peerVersions) {
         this.groups = groups;
         this.tables = tables;
         this.leads = leads;
@@ -169,10 +178,8 @@ public final class AntiEntropyScheduler implements AutoCloseable {
             TableReplicas replicas = table.consumers().replicas();
             TombstoneWatermark proof =
                     replicas.watermark().after(beforeMillis, TableReplicas.tableIds(replicas.joined()), missing);
-            reply = waiter.await(groups
-                    .write(
-                            Replica.CATALOGUE,
-                            new Command.ReplaceReplicas(table.number(), replicas, replicas.with(proof))));
+            reply = waiter.await(groups.write(
+                    Replica.CATALOGUE, new Command.ReplaceReplicas(table.number(), replicas, replicas.with(proof))));
         } while (reply instanceof Reply.Rejected(var kind, var message) && kind == Reply.Rejected.Kind.RESOURCE_IN_USE);
     }
 

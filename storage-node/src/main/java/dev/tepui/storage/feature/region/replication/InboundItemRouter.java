@@ -123,14 +123,12 @@ public final class InboundItemRouter {
                         // No item collection limit: a write that another region has accepted is never rejected here.
                         LocalIndexes.of(table, Long.MAX_VALUE));
                 sum = sum.thenCombine(
-                        groups.write(part.getKey(), command),
-                        (tally, reply) -> tally.plus(Tally.of(reply, its)));
+                        groups.write(part.getKey(), command), (tally, reply) -> tally.plus(Tally.of(reply, its)));
             }
         }
         return sum.thenCompose(tally -> tally.moved().isEmpty()
                 ? CompletableFuture.completedFuture(tally.outcome())
-                : groups
-                        .layoutAfter(layout)
+                : groups.layoutAfter(layout)
                         .thenCompose(split -> write(table, items, tally.moved()))
                         .thenApply(
                                 rest -> tally.plus(new Tally(rest, List.of())).outcome()));

@@ -41,17 +41,20 @@ final class RegionBacklogLimiter {
      * @param leads whether this node leads the catalogue
      * @param awayMillis the maximum age of a pending change
      */
-    RegionBacklogLimiter(Groups groups, Tables tables, BooleanSupplier leads, PoolTime poolTime, Scheduler scheduler, long awayMillis) {
+    RegionBacklogLimiter(
+            Groups groups,
+            Tables tables,
+            BooleanSupplier leads,
+            PoolTime poolTime,
+            Scheduler scheduler,
+            long awayMillis) {
         this.groups = groups;
         this.tables = tables;
         this.leads = leads;
         this.poolTime = poolTime;
         this.awayMillis = awayMillis;
         task = PeriodicTask.of(
-                "region-backlog-limit",
-                Math.min(PERIOD_MAX_MILLIS, awayMillis / 10),
-                scheduler,
-                this::round);
+                "region-backlog-limit", Math.min(PERIOD_MAX_MILLIS, awayMillis / 10), scheduler, this::round);
     }
 
     void start() {
@@ -64,8 +67,7 @@ final class RegionBacklogLimiter {
 
     private void round() {
         if (leads.getAsBoolean()) {
-            IntStream.range(0, groups.count())
-                    .forEach(group -> task.fork("group=" + group, () -> check(group)));
+            IntStream.range(0, groups.count()).forEach(group -> task.fork("group=" + group, () -> check(group)));
         }
     }
 
@@ -81,21 +83,17 @@ final class RegionBacklogLimiter {
 
     private CompletionStage<Void> poll(int group, Table table, TableReplica replica) {
         String capture = ConsumerPropagationStep.captureOf(replica);
-        return groups
-                .read(group, new Read.GetCaptures(table.number()), false)
-                .thenCompose(reply -> {
-                    Capture known = reply instanceof ReadReply.CapturesAre are
-                            ? are.captures().find(capture)
-                            : null;
-                    return known == null || !known.isDelivered()
-                            ? NOTHING
-                            : poll(group, table, replica, known.progress().passed());
-                });
+        return groups.read(group, new Read.GetCaptures(table.number()), false).thenCompose(reply -> {
+            Capture known =
+                    reply instanceof ReadReply.CapturesAre are ? are.captures().find(capture) : null;
+            return known == null || !known.isDelivered()
+                    ? NOTHING
+                    : poll(group, table, replica, known.progress().passed());
+        });
     }
 
     private CompletionStage<Void> poll(int group, Table table, TableReplica replica, Position passed) {
-        return groups
-                .read(group, new Read.GetChanges(table.number(), passed, 1, 1), false)
+        return groups.read(group, new Read.GetChanges(table.number(), passed, 1, 1), false)
                 .thenCompose(reply -> reply instanceof ReadReply.ChangesAre page
                                 && !page.changes().isEmpty()
                                 && isTooOld(page.changes().getFirst())
@@ -113,8 +111,8 @@ final class RegionBacklogLimiter {
                 replica.region(),
                 table.name(),
                 group);
-        return groups
-                .write(group, new Command.Resend(table.number(), ConsumerPropagationStep.captureOf(replica), passed))
+        return groups.write(
+                        group, new Command.Resend(table.number(), ConsumerPropagationStep.captureOf(replica), passed))
                 .thenAccept(reply -> LOG.debug("requested a resend group={} reply={}", group, reply));
     }
 }

@@ -103,7 +103,15 @@ public final class RegionPeerPoller {
      * @param leads whether this node leads the catalogue
      * @param settings applies settings that were changed in other regions
      */
-    public RegionPeerPoller(String here, RegionLink link, Groups groups, Tables tables, BooleanSupplier leads, PoolTime poolTime, Scheduler scheduler, SharedSettingsSync settings) {
+    public RegionPeerPoller(
+            String here,
+            RegionLink link,
+            Groups groups,
+            Tables tables,
+            BooleanSupplier leads,
+            PoolTime poolTime,
+            Scheduler scheduler,
+            SharedSettingsSync settings) {
         this.here = here;
         this.link = link;
         this.groups = groups;
@@ -280,9 +288,8 @@ public final class RegionPeerPoller {
         return hasItems(table, others)
                 .thenCombine(
                         copied(table),
-                        (hasItems, copied) -> new ReplicaJoinPlanner(
-                                        here, table, hasItems, others, copied, notes.get())
-                                .next());
+                        (hasItems, copied) ->
+                                new ReplicaJoinPlanner(here, table, hasItems, others, copied, notes.get()).next());
     }
 
     private CompletionStage<Void> replace(Table table, TableReplicas after) {
@@ -347,8 +354,7 @@ public final class RegionPeerPoller {
                     if (until <= since) {
                         return CompletableFuture.completedFuture(null);
                     }
-                    return link
-                            .ask(replica.region(), new RegionRequest.Name(table.name(), here, false, true))
+                    return link.ask(replica.region(), new RegionRequest.Name(table.name(), here, false, true))
                             .thenCompose(reported -> {
                                 if (Reply.Rejected.Kind.RESOURCE_IN_USE.name().equals(reported.kind())) {
                                     // Retry later, or the region would lose writes or list this one forever.

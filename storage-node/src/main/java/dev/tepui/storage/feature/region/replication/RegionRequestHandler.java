@@ -51,7 +51,14 @@ public final class RegionRequestHandler implements RegionHost {
      * @param definitions parses table definitions from other regions
      * @param last ensures that other regions have a table's changes before it is deleted
      */
-    public RegionRequestHandler(String here, Tables tables, Provisioning provisioning, Supplier<TableDefinitionJson> definitions, PoolTime poolTime, AntiEntropyResponder comparisons, FinalReplicationStep last) {
+    public RegionRequestHandler(
+            String here,
+            Tables tables,
+            Provisioning provisioning,
+            Supplier<TableDefinitionJson> definitions,
+            PoolTime poolTime,
+            AntiEntropyResponder comparisons,
+            FinalReplicationStep last) {
         this.here = here;
         this.tables = tables;
         this.provisioning = provisioning;
@@ -64,8 +71,7 @@ public final class RegionRequestHandler implements RegionHost {
     /** Uses the latest catalogue, because a table that this node does not know yet would appear deleted. */
     @Override
     public CompletionStage<RegionHandshake> handleHandshake(RegionHandshake handshake) {
-        return tables
-                .latest()
+        return tables.latest()
                 .thenApply(catalogue -> new LocalTableAdvertiser(here, catalogue)
                         .handshake(
                                 handshake.tables().stream()
@@ -91,9 +97,7 @@ public final class RegionRequestHandler implements RegionHost {
                 case RegionRequest.Delete ignored -> delete(region, table, attemptOrNull);
                 case RegionRequest.Fenced(var fenced, var fence) -> {
                     Fence known = catalogue.supports(PoolFeature.FENCES) ? fence : null;
-                    yield tables
-                            .raise(known)
-                            .thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));
+                    yield tables.raise(known).thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));
                 }
             };
         });
@@ -131,9 +135,7 @@ public final class RegionRequestHandler implements RegionHost {
                         .toList());
         JsonText request = new JsonText();
         TableDefinitionJson.write(request, definition);
-        return provisioning
-                .create(definition, request.toBytes(), attemptOrNull)
-                .thenApply(made -> DONE);
+        return provisioning.create(definition, request.toBytes(), attemptOrNull).thenApply(made -> DONE);
     }
 
     /** Recognizes a retry after a lost response: the existing table is already set up for the sender's table. */
@@ -153,13 +155,11 @@ public final class RegionRequestHandler implements RegionHost {
         if (table == null || !name.awaitsWrites()) {
             return name(region, name, table, attemptOrNull);
         }
-        return last
-                .laggingRegion(table, region::equals)
+        return last.laggingRegion(table, region::equals)
                 .thenCompose(lagging -> lagging == null
                         ? name(region, name, table, attemptOrNull)
                         : rejected(
-                                Kind.RESOURCE_IN_USE,
-                                ReplicaErrors.unreplicatedChanges(table.name(), here, lagging)));
+                                Kind.RESOURCE_IN_USE, ReplicaErrors.unreplicatedChanges(table.name(), here, lagging)));
     }
 
     private CompletionStage<RegionRequest.Outcome> name(
@@ -189,13 +189,10 @@ public final class RegionRequestHandler implements RegionHost {
         if (table.definition().options().simple().deletionProtection()) {
             return rejected(Kind.VALIDATION, ReplicaErrors.deletionProtected(table.name(), here));
         }
-        return last
-                .laggingRegion(table)
+        return last.laggingRegion(table)
                 .thenCompose(other -> other == null
                         ? provisioning.delete(table, attemptOrNull).thenApply(deleted -> DONE)
-                        : rejected(
-                                Kind.RESOURCE_IN_USE,
-                                ReplicaErrors.unreplicatedChanges(table.name(), here, other)));
+                        : rejected(Kind.RESOURCE_IN_USE, ReplicaErrors.unreplicatedChanges(table.name(), here, other)));
     }
 
     private static CompletionStage<RegionRequest.Outcome> rejected(Kind kind, String message) {

@@ -65,8 +65,7 @@ public final class RegionWork implements Worker {
                 () -> pool.leads(Replica.CATALOGUE),
                 poolTime,
                 runner,
-                new SharedSettingsSync(
-                        outside.definitions(), pool.tables()::current, outside.provisioning(), runner));
+                new SharedSettingsSync(outside.definitions(), pool.tables()::current, outside.provisioning(), runner));
         responses = new RegionRequestHandler(
                 outside.here(),
                 pool.tables(),
@@ -103,8 +102,7 @@ public final class RegionWork implements Worker {
                 executor,
                 runner.machine().random(),
                 outside.observer()));
-        arriving = new InboundItemRouter(
-                pool.groups(), pool.tables()::current, pool.clock(), outside.observer());
+        arriving = new InboundItemRouter(pool.groups(), pool.tables()::current, pool.clock(), outside.observer());
     }
 
     /** Returns the consumers that replicate a table's changes to other regions. */

@@ -55,10 +55,12 @@ public final class SharedSettingsSync {
     /** Keyed by table ID. */
     private final Map<String, Rejection> rejections = new ConcurrentHashMap<>();
 
-    /**
-     * @param definitions parses table definitions from other regions
-     */
-    public SharedSettingsSync(Supplier<TableDefinitionJson> definitions, Supplier<Catalogue> catalogue, Provisioning provisioning, Scheduler scheduler) {
+    /** @param definitions parses table definitions from other regions */
+    public SharedSettingsSync(
+            Supplier<TableDefinitionJson> definitions,
+            Supplier<Catalogue> catalogue,
+            Provisioning provisioning,
+            Scheduler scheduler) {
         this.definitions = definitions;
         this.catalogue = catalogue;
         this.provisioning = provisioning;

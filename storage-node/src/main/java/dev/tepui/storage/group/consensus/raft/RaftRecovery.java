@@ -46,7 +46,15 @@ final class RaftRecovery implements QuorumRecovery {
      * @param replicas a live view of the running replicas
      * @param emptiedLog forgets all of a stopped replica, and returns the writer for its new log
      */
-    RaftRecovery(RaftSettings settings, PoolVersion version, LogStore store, HandshakeVerifier handshakeVerifier, RaftMessenger messenger, Collection<RaftReplica> replicas, IntFunction<BootstrappedLog> emptiedLog, LongSupplier wallMillis) {
+    RaftRecovery(
+            RaftSettings settings,
+            PoolVersion version,
+            LogStore store,
+            HandshakeVerifier handshakeVerifier,
+            RaftMessenger messenger,
+            Collection<RaftReplica> replicas,
+            IntFunction<BootstrappedLog> emptiedLog,
+            LongSupplier wallMillis) {
         this.settings = settings;
         this.version = version;
         this.store = store;
@@ -73,9 +81,7 @@ final class RaftRecovery implements QuorumRecovery {
         List<RaftReplica> running = List.copyOf(replicas);
         detectors.keySet().retainAll(running);
         for (RaftReplica replica : running) {
-            detectors
-                    .computeIfAbsent(replica, this::newDetector)
-                    .check(wallMillis.getAsLong());
+            detectors.computeIfAbsent(replica, this::newDetector).check(wallMillis.getAsLong());
         }
         if (version.supports(PoolFeature.FORCED_RECOVERY)) {
             marks.save();
@@ -117,8 +123,7 @@ final class RaftRecovery implements QuorumRecovery {
     @Override
     public StoppedLog log(int group) {
         new SnapshotDirectory(settings.snapshots(group)).verify(Damage.Finder.STARTUP);
-        return new RaftStoppedLog(
-                new LogReplay(store, group), settings.snapshots(group));
+        return new RaftStoppedLog(new LogReplay(store, group), settings.snapshots(group));
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.encoding.BinaryWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**

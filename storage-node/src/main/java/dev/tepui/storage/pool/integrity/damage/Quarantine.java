@@ -69,7 +69,8 @@ public record Quarantine(Incidents incidents) {
             Damage unknown = new Damage(Extent.DIRECTORY, Damage.Finder.STARTUP, root());
             incidents.report(unknown, "an earlier process has set files aside");
             incidents.advance(
-                    incident -> incident.isPresent() && incident.damage().isSameAs(unknown), RepairTransition.FILES_SET_ASIDE);
+                    incident -> incident.isPresent() && incident.damage().isSameAs(unknown),
+                    RepairTransition.FILES_SET_ASIDE);
         }
     }
 
@@ -88,7 +89,7 @@ public record Quarantine(Incidents incidents) {
         incidents.advance(
                 incident ->
                         incident.stage() == Stage.SET_ASIDE && incident.damage().isInStore(),
-RepairTransition.STORE_BROUGHT_BACK);
+                RepairTransition.STORE_BROUGHT_BACK);
     }
 
     private static void copyFiles(Path from, Path to) throws IOException {

@@ -65,10 +65,16 @@ public final class PoisonEntries implements Worker {
 
     private int rebuilds;
 
-    /**
-     * @param blocking the membership's blocking thread
-     */
-    public PoisonEntries(Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, Executor blocking, StoppedReplicas replicas, StateCopy copy, Supplier<Catalogue> catalogue) {
+    /** @param blocking the membership's blocking thread */
+    public PoisonEntries(
+            Supplier<Placement> placement,
+            Member self,
+            Consensus consensus,
+            Scheduler scheduler,
+            Executor blocking,
+            StoppedReplicas replicas,
+            StateCopy copy,
+            Supplier<Catalogue> catalogue) {
         this.placement = placement;
         this.self = self;
         this.consensus = consensus;
@@ -206,9 +212,8 @@ public final class PoisonEntries implements Worker {
     }
 
     private CompletableFuture<EntryState> ask(MemberList.Member member, byte[] request) {
-        CompletionStage<byte[]> response = member.equals(self)
-                ? respond(request)
-                : consensus.messenger().send(member.address(), request, TIMEOUT);
+        CompletionStage<byte[]> response =
+                member.equals(self) ? respond(request) : consensus.messenger().send(member.address(), request, TIMEOUT);
         return response.thenApply(bytes -> new BinaryReader(bytes).getCode(EntryState.CODES))
                 .exceptionally(failure -> {
                     LOG.debug("cannot ask about a poison entry member={}", member.host(), failure);

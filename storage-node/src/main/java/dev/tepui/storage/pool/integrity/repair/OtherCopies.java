@@ -66,7 +66,17 @@ final class OtherCopies implements AutoCloseable {
     /** When {@link #verifyLast} had a replica read for the sake of another group. */
     private final Map<Copy, Long> readAtMillis = new ConcurrentHashMap<>();
 
-    OtherCopies(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, Scheduler scheduler, Executor blocking, CopySpace space, RepairableGroups groups, BackgroundBudget budget, Supplier<MemberHealth> own) {
+    OtherCopies(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            Scheduler scheduler,
+            Executor blocking,
+            CopySpace space,
+            RepairableGroups groups,
+            BackgroundBudget budget,
+            Supplier<MemberHealth> own) {
         this.own = own;
         this.placement = placement;
         this.self = self;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.integrity.repair;
 
-import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.CopySpace;
@@ -14,6 +13,7 @@ import dev.tepui.storage.pool.integrity.damage.Incident;
 import dev.tepui.storage.pool.integrity.damage.Incident.Stage;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.pool.integrity.damage.Quarantine;
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.pool.integrity.repair.RepairPlanner.Act;
 import dev.tepui.storage.pool.integrity.repair.RepairPlanner.Wait;
 import dev.tepui.storage.pool.member.membership.NodeDirectory;
@@ -93,16 +93,15 @@ public final class ReplicaRepairs implements Worker {
         incidents = parts.directory().incidents();
         quarantine = new Quarantine(incidents);
         copies = new OtherCopies(
-                
-                        parts.placement(),
-                        parts.self(),
-                        parts.directory(),
-                        parts.consensus(),
-                        parts.scheduler(),
-                        parts.blocking(),
-                        parts.space(),
-                        parts.groups(),
-                        parts.budget(),
+                parts.placement(),
+                parts.self(),
+                parts.directory(),
+                parts.consensus(),
+                parts.scheduler(),
+                parts.blocking(),
+                parts.space(),
+                parts.groups(),
+                parts.budget(),
                 this::health);
         isolation =
                 new DamageIsolation(parts.directory(), parts.placement(), parts.consensus(), parts.groups(), copies);
@@ -373,7 +372,8 @@ public final class ReplicaRepairs implements Worker {
             }
             case RESTART_TO_REPLACE_STORE -> {
                 incidents.advance(
-                        among(rechecked).and(incident -> incident.damage().isInStore()), RepairTransition.STORE_COPIES_VERIFIED);
+                        among(rechecked).and(incident -> incident.damage().isInStore()),
+                        RepairTransition.STORE_COPIES_VERIFIED);
                 restartRequired.complete("the next start replaces damaged files");
             }
             case RESTART_TO_SALVAGE_LOG -> restartRequired.complete("the next start replaces damaged files");

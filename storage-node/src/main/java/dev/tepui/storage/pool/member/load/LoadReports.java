@@ -90,7 +90,15 @@ public final class LoadReports {
      * @param replicas this node's replicas
      * @param readingNanos the total time that a group's local replica has spent serving reads
      */
-    public LoadReports(Placements placements, Member self, Supplier<List<Replica>> replicas, Messenger messenger, Scheduler scheduler, CpuUsage cpus, IntToLongFunction readingNanos, Supplier<Disk> disk) {
+    public LoadReports(
+            Placements placements,
+            Member self,
+            Supplier<List<Replica>> replicas,
+            Messenger messenger,
+            Scheduler scheduler,
+            CpuUsage cpus,
+            IntToLongFunction readingNanos,
+            Supplier<Disk> disk) {
         this.placements = placements;
         this.self = self;
         this.replicas = replicas;
@@ -98,8 +106,7 @@ public final class LoadReports {
         this.scheduler = scheduler;
         this.cpus = cpus;
         this.disk = disk;
-        this.work =
-                new GroupCpuShares(new GroupCpuShares.Sources(cpus, replicas, readingNanos));
+        this.work = new GroupCpuShares(new GroupCpuShares.Sources(cpus, replicas, readingNanos));
         this.task = PeriodicTask.of("load-reporting", POLL_MILLIS, scheduler, this::poll);
     }
 
@@ -220,8 +227,7 @@ public final class LoadReports {
                 .withFullCells(fullCells(placement));
         agreedAtMillis = now;
         learn(new PoolLoad(
-                loads,
-                agreed().shifts().next(placement, loads, cpus.limit().getAsDouble())));
+                loads, agreed().shifts().next(placement, loads, cpus.limit().getAsDouble())));
     }
 
     /** Returns the mean over the group's members, so that a cell's load equals that of its members. */

@@ -79,7 +79,15 @@ public final class ForcedRecovery {
      *
      * @param blocking the membership's blocking thread
      */
-    public ForcedRecovery(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, ReplicaStates replicas, Scheduler scheduler, Executor blocking, RecoveryStates states) {
+    public ForcedRecovery(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            ReplicaStates replicas,
+            Scheduler scheduler,
+            Executor blocking,
+            RecoveryStates states) {
         this.placement = placement;
         this.self = self;
         this.directory = directory;
@@ -108,8 +116,7 @@ public final class ForcedRecovery {
     /** The pool ID is compared on every call, because an empty member learns it only after the start. */
     private long newestKnown() {
         String poolId = required.poolId();
-        boolean applies =
-                poolId == null || poolId.equals(directory.node().poolId());
+        boolean applies = poolId == null || poolId.equals(directory.node().poolId());
         return Math.max(newestReported.get(), applies ? required.number() : 0);
     }
 
@@ -206,9 +213,7 @@ public final class ForcedRecovery {
     private void carryOut() {
         RecoveryRecord record = record();
         if (record.isPending()) {
-            new ReplicaReset(
-                            self, directory, consensus, this.replicas, states, record.plan())
-                    .run();
+            new ReplicaReset(self, directory, consensus, this.replicas, states, record.plan()).run();
             save(record.carriedOut());
         }
     }

@@ -69,7 +69,14 @@ public final class LeadershipBalancer {
      * @param ready whether this node is serving
      * @param peerReadiness asks the member at an address whether it is serving
      */
-    public LeadershipBalancer(Supplier<Placement> placement, Member self, Consensus consensus, Scheduler scheduler, BooleanSupplier ready, Function<String, CompletionStage<Boolean>> peerReadiness, Preference preference) {
+    public LeadershipBalancer(
+            Supplier<Placement> placement,
+            Member self,
+            Consensus consensus,
+            Scheduler scheduler,
+            BooleanSupplier ready,
+            Function<String, CompletionStage<Boolean>> peerReadiness,
+            Preference preference) {
         this.placement = placement;
         this.self = self;
         this.consensus = consensus;
@@ -166,9 +173,7 @@ public final class LeadershipBalancer {
             long since = leadingSinceMillis.computeIfAbsent(replica.group(), group -> now);
             Optional<Member> preferred =
                     preference.leader(placement, replica.group()).filter(member -> !member.equals(self));
-            boolean mayMove = preferred.isPresent()
-                    && now - since >= STEADY_MILLIS
-                    && ready.getAsBoolean();
+            boolean mayMove = preferred.isPresent() && now - since >= STEADY_MILLIS && ready.getAsBoolean();
             if (mayMove && !hasMoved && canTake(placement, replica, preferred.get())) {
                 hasMoved = true;
                 // Whatever the outcome, wait before the next attempt.

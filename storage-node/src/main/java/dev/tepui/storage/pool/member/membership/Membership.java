@@ -103,14 +103,20 @@ public final class Membership {
         this.responses =
                 new MembershipResponder(parts.placement(), parts.directory(), parts.consensus(), parts.ready());
         this.bootstrap = new PoolBootstrap(
-                parts.placement(), parts.self(), parts.directory(), parts.scheduler(),
+                parts.placement(),
+                parts.self(),
+                parts.directory(),
+                parts.scheduler(),
                 calls,
                 this::onBlockingThread,
                 () -> closed,
                 this::startReplicas);
         this.replicas = new ReplicaLifecycle(
-                
-                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.replicas(),
+                parts.placement(),
+                parts.self(),
+                parts.directory(),
+                parts.consensus(),
+                parts.replicas(),
                 calls,
                 sources);
         this.reconciler = new ReplicaReconciler(

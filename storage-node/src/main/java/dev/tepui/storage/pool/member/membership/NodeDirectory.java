@@ -1,12 +1,12 @@
 package dev.tepui.storage.pool.member.membership;
 
-import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.group.scrub.SmallFiles;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.pool.integrity.damage.Incident;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.pool.integrity.damage.Quarantine;
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.pool.member.membership.DataDirectoryException.Kind;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.storage.task.DurableFiles;

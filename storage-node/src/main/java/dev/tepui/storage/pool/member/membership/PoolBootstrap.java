@@ -45,7 +45,15 @@ final class PoolBootstrap {
      * @param blocking runs steps on the membership's blocking thread
      * @param onFormed runs on that thread once the pool ID is on disk and the replicas may start
      */
-    PoolBootstrap(Supplier<Placement> placement, Member self, NodeDirectory directory, Scheduler scheduler, MembershipClient calls, Executor blocking, BooleanSupplier closed, Runnable onFormed) {
+    PoolBootstrap(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Scheduler scheduler,
+            MembershipClient calls,
+            Executor blocking,
+            BooleanSupplier closed,
+            Runnable onFormed) {
         this.placement = placement;
         this.self = self;
         this.directory = directory;

@@ -77,7 +77,12 @@ public final class PoolClock implements PoolTime {
      *
      * @param epochMillis this node's wall clock
      */
-    public PoolClock(Supplier<Placement> placement, Member self, Messenger messenger, Scheduler scheduler, LongSupplier epochMillis) {
+    public PoolClock(
+            Supplier<Placement> placement,
+            Member self,
+            Messenger messenger,
+            Scheduler scheduler,
+            LongSupplier epochMillis) {
         this.placement = placement;
         this.self = self;
         this.messenger = messenger;

@@ -47,7 +47,14 @@ final class ReplicaLifecycle {
     /** The groups that the record no longer lists, but whose data could not be deleted yet. */
     private final Set<Integer> undeleted = new TreeSet<>();
 
-    ReplicaLifecycle(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, ReplicaStates replicas, MembershipClient calls, StateSources sources) {
+    ReplicaLifecycle(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            ReplicaStates replicas,
+            MembershipClient calls,
+            StateSources sources) {
         this.sources = sources;
         this.placement = placement;
         this.self = self;
@@ -55,8 +62,7 @@ final class ReplicaLifecycle {
         this.consensus = consensus;
         this.replicas = replicas;
         this.calls = calls;
-        this.bootstraps = new SplitBootstrapper(
-                self, directory, consensus, replicas, this::resume);
+        this.bootstraps = new SplitBootstrapper(self, directory, consensus, replicas, this::resume);
     }
 
     /** Creates the replicas of groups that come from a split. */
@@ -149,8 +155,7 @@ final class ReplicaLifecycle {
 
     /** Returns whether a replica that started empty is running and waiting to be added. */
     boolean isArriving(int group) {
-        return record().arriving().contains(group)
-                && consensus.replica(group).isPresent();
+        return record().arriving().contains(group) && consensus.replica(group).isPresent();
     }
 
     private void startReplica(int group, boolean bootstrap) {
@@ -176,8 +181,7 @@ final class ReplicaLifecycle {
 
     /** Without other holders nothing can restore the state, and starting the replica reports that. */
     private boolean hasLostState(int group, StateMachine state) {
-        return !consensus.canResume(group, state)
-                && !calls.otherHolders(group).isEmpty();
+        return !consensus.canResume(group, state) && !calls.otherHolders(group).isEmpty();
     }
 
     private void awaitState(int group, boolean isComplete) {
@@ -221,8 +225,8 @@ final class ReplicaLifecycle {
 
     /** Deletes what {@link #forget} could not, for example because of a read error. */
     void retryDeletions() {
-        undeleted.removeIf(group -> record().replicas().contains(group)
-                || consensus.replica(group).isPresent());
+        undeleted.removeIf(group ->
+                record().replicas().contains(group) || consensus.replica(group).isPresent());
         for (int group : List.copyOf(undeleted)) {
             try {
                 forget(group);

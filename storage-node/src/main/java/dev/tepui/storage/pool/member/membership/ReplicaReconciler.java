@@ -60,9 +60,7 @@ final class ReplicaReconciler {
         this.parts = parts;
         this.replicas = replicas;
         this.repair = new VoterRepair(
-                
-                        parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.scheduler(),
-                calls);
+                parts.placement(), parts.self(), parts.directory(), parts.consensus(), parts.scheduler(), calls);
         this.rejoin = new ReplicaRejoiner(
                 new ReplicaRejoiner.Steps(
                         calls,

@@ -31,7 +31,13 @@ final class VoterRepair {
     /** For each group without a leader, the time of the next request. */
     private final Map<Integer, Long> dueMillis = new HashMap<>();
 
-    VoterRepair(Supplier<Placement> placement, Member self, NodeDirectory directory, Consensus consensus, Scheduler scheduler, MembershipClient calls) {
+    VoterRepair(
+            Supplier<Placement> placement,
+            Member self,
+            NodeDirectory directory,
+            Consensus consensus,
+            Scheduler scheduler,
+            MembershipClient calls) {
         this.placement = placement;
         this.self = self;
         this.directory = directory;

@@ -3,8 +3,6 @@ package dev.tepui.storage.feature.importexport.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.feature.importexport.api.BulkPutAuthorizer;
-import dev.tepui.storage.feature.importexport.api.StartBulkPutItems;
 import dev.tepui.storage.api.access.AccessGate;
 import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.GrantCache;
@@ -17,6 +15,7 @@ import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.feature.importexport.api.BulkPutAuthorizer;
 import dev.tepui.storage.feature.importexport.job.UserBucket;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;

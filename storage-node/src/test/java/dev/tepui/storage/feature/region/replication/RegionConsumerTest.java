@@ -194,8 +194,7 @@ class RegionConsumerTest {
     }
 
     private ItemBatch.Outcome take(String tableId, RegionalItem item) {
-        return new InboundItemRouter(
-                        pool, pool::current, FakePoolTime.of(() -> pool.nowMillis()), RegionObserver.NONE)
+        return new InboundItemRouter(pool, pool::current, FakePoolTime.of(() -> pool.nowMillis()), RegionObserver.NONE)
                 .take(THERE, new ItemBatch("orders", tableId, List.of(item)))
                 .toCompletableFuture()
                 .join();

@@ -175,8 +175,7 @@ final class SharedPools {
                     new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), Runnable::run, DeliveryObserver.NONE),
                     new DeliveryScheduler.Scope(pool::current, sending::of, group -> true));
             deliveries.start();
-            new RegionBacklogLimiter(
-                            pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS)
+            new RegionBacklogLimiter(pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS)
                     .start();
             new TableStepRunner(List.of(new VersionCleanupStep(pool)), pool::current, () -> true, time).start();
             new RegionPeerPoller(
@@ -187,8 +186,7 @@ final class SharedPools {
                             () -> true,
                             FakePoolTime.of(pool::nowMillis),
                             time,
-                            new SharedSettingsSync(
-                                    () -> DEFINITIONS, pool::current, pool, time))
+                            new SharedSettingsSync(() -> DEFINITIONS, pool::current, pool, time))
                     .start();
         }
 

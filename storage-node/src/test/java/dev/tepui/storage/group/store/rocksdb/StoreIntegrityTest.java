@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.store.Damage;
 import dev.tepui.storage.group.store.DamageException;
@@ -18,6 +17,7 @@ import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.pool.integrity.damage.Incident;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
+import dev.tepui.storage.pool.integrity.damage.RepairTransition;
 import dev.tepui.storage.task.Pacer;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;

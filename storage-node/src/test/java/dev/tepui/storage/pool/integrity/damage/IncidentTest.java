@@ -66,7 +66,9 @@ class IncidentTest {
 
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Stage.values())
-                        .flatMap(from -> Stream.of(RepairTransition.values()).filter(step -> step.isLegalIn(from)).map(step -> from + " --> " + step.to()))
+                        .flatMap(from -> Stream.of(RepairTransition.values())
+                                .filter(step -> step.isLegalIn(from))
+                                .map(step -> from + " --> " + step.to()))
                         .toList());
     }
 

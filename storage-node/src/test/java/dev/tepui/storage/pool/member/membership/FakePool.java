@@ -141,13 +141,12 @@ final class FakePool {
                     () -> ready);
             membership = new Membership(parts, new NoRepairs());
             leadership = new LeadershipBalancer(
-                    
-                            parts.placement(),
-                            parts.self(),
-                            parts.consensus(),
-                            parts.scheduler(),
-                            parts.ready(),
-                            membership::pollReadiness,
+                    parts.placement(),
+                    parts.self(),
+                    parts.consensus(),
+                    parts.scheduler(),
+                    parts.ready(),
+                    membership::pollReadiness,
                     (where, group) -> Optional.of(PreferredLeaders.of(where, group)));
             messages = new MessageDispatcher();
             membership.registerHandlers(messages);
