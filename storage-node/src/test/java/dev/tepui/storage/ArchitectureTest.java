@@ -110,7 +110,8 @@ class ArchitectureTest {
             .toArray(String[]::new);
 
     private static final String ADAPTER_CLASSES = "Main|LocalMachine|ProcessAdapters|LivenessCheck|RegionClient"
-            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient|TransferMonitor|ForwardedRequests";
+            + "|RuntimeApiServer|RuntimeConnection|RequestTracer|KeyServiceHttpClient|TransferMonitor"
+            + "|ForwardedRequests";
 
     /** Keys and request IDs must be unpredictable. Encryption and vector indexes are not simulated. */
     private static final String EXEMPT_CLASSES =

@@ -75,10 +75,10 @@ final class ExportFilterRules {
         long own =
                 request.length() + largeLength(catalogue, job -> job.account().equals(account));
         if (free < (account.isTenant() ? own : 0)) {
-            throw ApiError.limitExceeded(
-                    "The pool keeps each export request for 90 days. Those that are larger than 16 KiB may use 8 MiB in total"
-                            + (account.isTenant() ? " for all tenants" : "")
-                            + ", and this one exceeds that. Use a smaller FilterSpecification");
+            throw ApiError.limitExceeded("The pool keeps each export request for 90 days. Those larger than 16 KiB"
+                    + " may use 8 MiB in total"
+                    + (account.isTenant() ? " for all tenants" : "")
+                    + ", and this one exceeds that. Use a smaller FilterSpecification");
         }
     }
 
