@@ -7,9 +7,6 @@ import dev.tepui.storage.api.access.AuditLog;
 import dev.tepui.storage.api.access.RecentDenials;
 import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.http.TestServer;
-import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.ReadMemoryAllowance;
-import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
 import java.net.http.HttpResponse;
@@ -76,13 +73,7 @@ final class RequestCoverage {
                 (call, entry) -> {
                     observe(entry.name(), call.request());
                     // The gate has compiled the statements already, to check their ARNs.
-                    new Call(
-                                    call.caller(),
-                                    call.request(),
-                                    call.body(),
-                                    ReadMemoryAllowance.UNLIMITED,
-                                    TableUsageObserver.NONE)
-                            .statements();
+                    entry.operation().compile(call.request());
                     return CompletableFuture.completedFuture(null);
                 },
                 null,

@@ -76,8 +76,8 @@ final class ExportFilterRules {
                 request.length() + largeLength(catalogue, job -> job.account().equals(account));
         if (free < (account.isTenant() ? own : 0)) {
             throw ApiError.limitExceeded("The pool keeps each export request for 90 days. Those larger than 16 KiB"
-                    + " may use 8 MiB in total"
-                    + (account.isTenant() ? " for all tenants" : "")
+                    + " may use 8 MiB"
+                    + (account.isTenant() ? " for all tenants together" : " in total")
                     + ", and this one exceeds that. Use a smaller FilterSpecification");
         }
     }
