@@ -109,11 +109,18 @@ final class MigrationRun implements AutoCloseable {
                 assertThat(MigrationPools.items(target, table))
                         .as("%s: the items whose changes were lost", table)
                         .containsAll(IntStream.range(FIRST_LOST_ITEM, FIRST_LOST_ITEM + LOST_ITEMS)
-                                .mapToObj(number -> SourceWorkload.item(number, 0))
+                                .mapToObj(this::sourceItem)
                                 .toList());
             }
         }
         workload.stopExpiringItems();
+    }
+
+    private Map<String, AttributeValue> sourceItem(int number) {
+        return pools.source()
+                .getItem(request ->
+                        request.tableName(table).key(SourceWorkload.key(number)).consistentRead(true))
+                .item();
     }
 
     void awaitAllFaults() {
