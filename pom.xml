@@ -52,7 +52,6 @@
     <!-- Reproducible archives: every build of a commit gives the same bytes. -->
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <aircompressor.version>3.18</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
@@ -136,6 +135,7 @@
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <streams.adapter.version>2.0.1</streams.adapter.version>
     <vertx.version>5.2.5</vertx.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <!-- JRaft and other libraries would bring older versions of these. -->

@@ -423,11 +423,7 @@
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
       <exclusions>
-        <!-- These compression libraries contain native code for many platforms. The JDK provides gzip. -->
-        <exclusion>
-          <groupId>com.github.luben</groupId>
-          <artifactId>zstd-jni</artifactId>
-        </exclusion>
+        <!-- Sinks do not use this codec, which contains native code for many platforms. -->
         <exclusion>
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
@@ -457,9 +453,9 @@
       <version>${lucene.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor-v3</artifactId>
-      <version>${aircompressor.version}</version>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>${zstd.version}</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>

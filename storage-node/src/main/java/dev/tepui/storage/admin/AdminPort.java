@@ -28,15 +28,15 @@ public final class AdminPort {
         Groups groups = pool.router();
         fences = new FenceAdmin(
                 tables, new FencingTokens(tables, groups), scheduler.machine().random());
-        states = new TableStates(new TableStates.Parts(
-                groups, region, pool.clock(), tables::current, pool::isVectorBackfillPaused, scheduler));
+        states = new TableStates(groups, region, pool.clock(), tables::current, pool::isVectorBackfillPaused, scheduler);
+        routes.awaitVersion(pool.placements().supportedVersion()::isDone);
         fences.register(routes);
         new KeptAdmin(tables, groups, states, pool.clock(), fences).register(routes);
         new TenantAdmin(tables, groups, backups.hasObjectStore()).register(routes, fences);
         new MemberAdmin(status, pool.membership(), pool.leadership()).register(routes);
         new RecoveryAdmin(pool.recovery(), pool.poisonEntries(), pool.placements()).register(routes, status);
         new DifferenceAdmin(pool.locals(), pool::replicas).register(routes);
-        new PlacementAdmin(tables, groups, pool.placements(), pool.placements()::poolVersion).register(routes, fences);
+        new PlacementAdmin(tables, groups, pool.placements()).register(routes, fences);
         new TableAdmin(tables, backups, states, definitions).register(routes, fences);
     }
 

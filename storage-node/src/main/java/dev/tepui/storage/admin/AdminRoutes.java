@@ -1,5 +1,7 @@
 package dev.tepui.storage.admin;
 
+import dev.tepui.storage.pool.request.placement.Placements;
+import java.util.function.BooleanSupplier;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -30,20 +32,37 @@ public final class AdminRoutes {
         CompletionStage<AdminResponse> handle(AdminRequest request);
     }
 
-    private record Route(Pattern pattern, Handler handler, boolean needsPool) {}
+    /** What this node needs before it serves a route. */
+    private enum Need {
+        NOTHING,
+        POOL,
+        SUPPORTED_VERSION
+    }
+
+    private record Route(Pattern pattern, Handler handler, Need need) {}
 
     private final List<Route> routes = new ArrayList<>();
     private final List<Route> accountRoutes = new ArrayList<>();
     private Supplier<CompletionStage<Tenants>> tenants = () -> CompletableFuture.completedFuture(Tenants.NONE);
+    private BooleanSupplier hasSupportedVersion = () -> true;
 
     /** Adds a route that is served from the start, before this node belongs to a pool. */
     void addNodeRoute(String pattern, Handler handler) {
-        routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, false));
+        routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, Need.NOTHING));
     }
 
-    /** Adds a route that responds with 503 until this node belongs to a pool. */
+    /** Adds a route for this member's replicas. It responds with 503 until this node belongs to a pool. */
+    void addMemberRoute(String pattern, Handler handler) {
+        routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, Need.POOL));
+    }
+
+    /** Adds a route that also responds with 503 until the pool has a supported version. */
     void addPoolRoute(String pattern, Handler handler) {
-        routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, true));
+        routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, Need.SUPPORTED_VERSION));
+    }
+
+    void awaitVersion(BooleanSupplier isSupported) {
+        hasSupportedVersion = isSupported;
     }
 
     /**
@@ -80,8 +99,11 @@ public final class AdminRoutes {
         for (Route route : isOfTenant ? accountRoutes : routes) {
             Matcher matcher = route.pattern().matcher(call.method() + " " + path);
             if (matcher.matches()) {
-                if (route.needsPool() && !hasPool) {
+                if (route.need() != Need.NOTHING && !hasPool) {
                     return CompletableFuture.completedFuture(notFormed());
+                }
+                if (route.need() == Need.SUPPORTED_VERSION && !hasSupportedVersion.getAsBoolean()) {
+                    return CompletableFuture.completedFuture(AdminResponse.error(503, "Unavailable", Placements.UNSUPPORTED_VERSION));
                 }
                 return isOfTenant
                         ? runForTenant(tenant.group(1), route, call, matcher)

@@ -6,7 +6,6 @@ import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
 import dev.tepui.storage.pool.control.catalogue.FencingTokens;
 import dev.tepui.storage.pool.control.catalogue.Tables;
-import dev.tepui.storage.pool.request.placement.Groups;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -29,13 +28,9 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
                 request -> request.body(Bodies.FenceCheck.class).thenCompose(body -> check(request.account(), body)));
     }
 
-    /** Issues the token for one change. Responds with 404, as older releases do, while the pool has no fences. */
+    /** Issues the token for one change.  */
     CompletionStage<AdminResponse> issue() {
-        return tables.latest()
-                .thenCompose(caughtUp -> tokens.areAvailable()
-                        ? tokens.next().thenApply(token -> AdminResponse.json(200, new Bodies.FencingToken(token)))
-                        : CompletableFuture.completedFuture(AdminResponse.error(
-                                404, "NotFound", "fencing tokens are unavailable until all members are upgraded")));
+        return tokens.next().thenApply(token -> AdminResponse.json(200, new Bodies.FencingToken(token)));
     }
 
     /**
@@ -44,9 +39,7 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
     CompletionStage<AdminResponse> check(Account account, Bodies.FenceCheck body) {
         String name = account.qualify(AdminJson.required("tableName", body.tableName()));
         Fence fence = body.fence() == null ? null : Fence.parse(body.fence());
-        // Only a pool with fences passes one to the operator, but this member may not know that yet.
-        return tables.latest()
-                .thenCompose(caughtUp -> tables.seenBy(tokens.areAvailable() ? Attempt.fencedBy(fence) : null, name))
+        return tables.seenBy(Attempt.fencedBy(fence), name)
                 .thenApply(table -> table == null
                         ? AdminResponse.error(404, "NotFound", "Table not found: " + name)
                         : AdminResponse.json(
@@ -69,9 +62,6 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
         String token = headers.get(TOKEN_HEADER);
         if (token == null) {
             return null;
-        }
-        if (!tokens.areAvailable()) {
-            throw new Groups.UnavailableException("this member does not know the pool version yet");
         }
         Fence fence = Fence.of(subject, Long.parseLong(token));
         UUID change = UUID.nameUUIDFromBytes(fence.text().getBytes(StandardCharsets.UTF_8));

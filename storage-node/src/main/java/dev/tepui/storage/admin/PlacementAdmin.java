@@ -5,16 +5,13 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Serves the admin routes that change the pool's members and split its replication groups. */
-public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> placement, PoolVersion version) {
+public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> placement) {
     /** Adds its routes. */
     public void register(AdminRoutes routes, FenceAdmin fences) {
         routes.addPoolRoute("PUT /v1/members", request -> {
@@ -25,10 +22,6 @@ public record PlacementAdmin(Tables tables, Groups groups, Supplier<Placement> p
     }
 
     private CompletionStage<AdminResponse> split(AdminRequest request) {
-        if (!version.supports(PoolFeature.SPLITS)) {
-            return CompletableFuture.completedFuture(
-                    AdminResponse.error(409, "Conflict", "some members run a release that cannot split groups"));
-        }
         SplitRequest wanted = new SplitRequest(groups, placement.get(), Integer.parseInt(request.pathParameter()));
         return request.body().thenCompose(wanted::begin);
     }

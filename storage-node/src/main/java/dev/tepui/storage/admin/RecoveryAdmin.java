@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 public record RecoveryAdmin(ForcedRecovery recovery, PoisonEntries poison, Supplier<Placement> placement) {
     /** Adds them. */
     public void register(AdminRoutes routes, StatusReport status) {
-        routes.addPoolRoute(
+        routes.addMemberRoute(
                 "POST /v1/recovery", request -> request.body(RecoveryPlan.class).thenCompose(this::begin));
-        routes.addPoolRoute(
+        routes.addMemberRoute(
                 "POST /v1/poison-entries/reject",
                 request -> request.body(Bodies.EntryRejection.class).thenCompose(this::reject));
         status.add(all -> all.put("quorum", RecoveryJson.describe(recovery.state(), placement.get(), poison.stops())));

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the {@code streamSinks} member of a table in the admin API. Field names match the Table spec. Fields
- * from pool version 10 on are omitted at their defaults, because operators of older releases compare the whole object
- * with their own. Reading throws IllegalArgumentException with the reason.
+ * Reads and writes the {@code streamSinks} member of a table in the admin API. Field names match the Table spec. Most
+ * fields are omitted at their defaults, as in the declaration with which the operator compares the whole object.
+ * Reading throws IllegalArgumentException with the reason.
  */
 public final class SinksJson {
     private static final String LOCAL_WRITES_ONLY = "localWritesOnly";

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.migration.AllowedSources;
 import dev.tepui.storage.model.pool.MemberListChange;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.VersionState;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
@@ -76,10 +75,8 @@ public final class StatusSections {
             status.put(
                     "timeToLive",
                     new SweepSettings(current.sweeps().rate(), current.sweeps().paused()));
-            if (current.supports(PoolFeature.QUOTAS)) {
-                status.put("quotas", quotas(current));
-                status.put("provisioned", provisioned(current));
-            }
+            status.put("quotas", quotas(current));
+status.put("provisioned", provisioned(current));
         };
     }
 

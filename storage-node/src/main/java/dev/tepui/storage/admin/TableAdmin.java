@@ -5,7 +5,6 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.SweepSettings;
@@ -109,12 +108,11 @@ public final class TableAdmin {
         definition = definition.withName(name);
         // With invalid policies, an existing table keeps its current ones and applies the other changes.
         String rejection = PolicyJson.problem(
-                definition.options().policies(), tables.current().poolVersion(), true);
+                definition.options().policies(), true);
         if (rejection != null && tables.current().get(name) == null) {
             return done(AdminResponse.error(400, "Validation", rejection));
         }
-        boolean counts = rejection == null && tables.current().supports(PoolFeature.POLICIES);
-        return put(counts ? definition : definition.with((ResourcePolicies) null), body, rejection);
+        return put(rejection == null ? definition : definition.with((ResourcePolicies) null), body, rejection);
     }
 
     private CompletionStage<AdminResponse> put(

@@ -1,7 +1,6 @@
 package dev.tepui.storage.admin;
 
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.control.catalogue.Tables;
@@ -24,7 +23,7 @@ public final class TableDeclaration {
     public TableDeclaration(String json, TableDefinitionJson definitions) {
         body = AdminJson.putTable(Buffer.buffer(json));
         definition = definitions.read(body.definition());
-        String problem = PolicyJson.problem(definition.options().policies(), PoolVersion.NEWEST, false);
+        String problem = PolicyJson.problem(definition.options().policies(),  false);
         if (problem != null) {
             throw new IllegalArgumentException(problem);
         }

@@ -1,5 +1,10 @@
 package dev.tepui.storage.admin;
 
+import dev.tepui.storage.task.Stages;
+import java.util.stream.Stream;
+import java.util.Objects;
+import dev.tepui.storage.model.policy.PolicyException;
+import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.storage.background.delivery.Backlog;
@@ -52,20 +57,6 @@ public final class TableStates {
     /** Well below the five seconds that the operator waits for a response. */
     private static final long LAST_CHANGES_MILLIS = 2_000;
 
-    /**
-     * The dependencies.
-     *
-     * @param catalogue the catalogue as known to this node
-     * @param isVectorMemoryLow whether any member is low on vector memory, which pauses new vector indexes
-     */
-    public record Parts(
-            Groups groups,
-            String region,
-            PoolTime poolTime,
-            Supplier<Catalogue> catalogue,
-            BooleanSupplier isVectorMemoryLow,
-            Timing timer) {}
-
     /** The part of a table's state that one feature reports. */
     public interface Section {
         /** Does not block, and the stage never fails. {@code now} is the pool's time, if it is known. */
@@ -73,15 +64,27 @@ public final class TableStates {
     }
 
     private final List<Section> sections = new ArrayList<>();
-    private final Parts parts;
+    private final String region;
+private final PoolTime poolTime;
+private final Supplier<Catalogue> catalogue;
+private final BooleanSupplier isVectorMemoryLow;
+private final Timing timer;
     private final Groups groups;
     private final TenantSizes sizes;
 
-    public TableStates(Parts parts) {
-        this.parts = parts;
-        this.groups = parts.groups();
+    /**
+     * @param catalogue the catalogue as known to this node
+     * @param isVectorMemoryLow whether any member is low on vector memory, which pauses new vector indexes
+     */
+    public TableStates(Groups groups, String region, PoolTime poolTime, Supplier<Catalogue> catalogue, BooleanSupplier isVectorMemoryLow, Timing timer) {
+        this.region = region;
+this.poolTime = poolTime;
+this.catalogue = catalogue;
+this.isVectorMemoryLow = isVectorMemoryLow;
+this.timer = timer;
+        this.groups = groups;
         this.sizes = new TenantSizes(
-                parts.catalogue(), groups, () -> parts.poolTime().timestampMillis());
+                catalogue, groups, () -> poolTime.timestampMillis());
     }
 
     /** Appends a section, before the admin port opens. */
@@ -108,21 +111,21 @@ public final class TableStates {
             return deletion.get();
         }
         // While the time is unknown, every write that waits counts.
-        LongSupplier now = () -> parts.poolTime().millis().orElse(Long.MAX_VALUE - 1);
-        return new FinalReplicationStep(groups, region -> true, now, parts.timer(), LAST_CHANGES_MILLIS)
+        LongSupplier now = () -> poolTime.millis().orElse(Long.MAX_VALUE - 1);
+        return new FinalReplicationStep(groups, region -> true, now, timer, LAST_CHANGES_MILLIS)
                 .laggingRegion(table)
                 .thenCompose(region -> region == null
                         ? deletion.get()
                         : CompletableFuture.completedFuture(new Reply.Rejected(
                                 Reply.Rejected.Kind.RESOURCE_IN_USE,
-                                ReplicaErrors.unreplicatedChanges(table.name(), parts.region(), region))));
+                                ReplicaErrors.unreplicatedChanges(table.name(), region, region))));
     }
 
     /** {@code rejectionOrNull} is the reason why the declared policies were rejected. */
     CompletionStage<TableState> of(Table table, String rejectionOrNull) {
-        String arn = ResourceArns.ofTable(parts.region(), table.name());
-        Catalogue known = parts.catalogue().get();
-        OptionalLong now = parts.poolTime().millis();
+        String arn = ResourceArns.ofTable(region, table.name());
+        Catalogue known = catalogue.get();
+        OptionalLong now = poolTime.millis();
         TableStream stream = table.streams().latest();
         boolean isDeleting = table.status() == Table.Status.DELETING;
         Consumers consumers = isDeleting ? Consumers.NONE : table.consumers();
@@ -135,9 +138,8 @@ public final class TableStates {
         CompletableFuture<TableExpiry> expiry =
                 TableExpiry.of(groups, table, now).toCompletableFuture();
         FeatureStates features = new FeatureStates();
-        CompletableFuture<?> reported = CompletableFuture.allOf(sections.stream()
-                .map(section -> section.addTo(features, table, known, now).toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+        CompletableFuture<?> reported = Stages.all(sections.stream()
+                .map(section -> section.addTo(features, table, known, now)));
 
         CompletableFuture<TableState.Tenant> tenant =
                 tenant(table.account(), known).toCompletableFuture();
@@ -163,7 +165,7 @@ public final class TableStates {
                         features.continuousBackups,
                         features.restore,
                         features.restoreInPlace,
-                        PolicyStatus.of(table, rejectionOrNull, known.poolVersion()),
+                        PolicyStatus.of(table, rejectionOrNull),
                         features.migration,
                         tenant.resultNow(),
                         features.replicas));
@@ -190,7 +192,7 @@ public final class TableStates {
 
     /** Returns 0 while the pool's time is unknown. */
     private long ageSeconds(Backlog backlog) {
-        return backlog.ageSeconds(parts.poolTime().millis().orElse(0));
+        return backlog.ageSeconds(poolTime.millis().orElse(0));
     }
 
     private CompletionStage<IndexState> indexState(Table table, TableIndex index) {
@@ -209,7 +211,7 @@ public final class TableStates {
                                 ageSeconds(backlog),
                                 counts.itemCount(),
                                 counts.sizeBytes(),
-                                ResourceArns.ofTable(parts.region(), table.name()) + "/index/" + index.name())));
+                                ResourceArns.ofTable(region, table.name()) + "/index/" + index.name())));
     }
 
     private static String dynamoDbStatus(TableIndex.Status status) {
@@ -223,7 +225,7 @@ public final class TableStates {
     private boolean waitsForMemory(TableIndex index) {
         return index.definition() instanceof VectorIndex
                 && index.status() == TableIndex.Status.BACKFILLING
-                && parts.isVectorMemoryLow().getAsBoolean();
+                && isVectorMemoryLow.getAsBoolean();
     }
 
     /** Sums over groups; {@code number} is that of a table or an index. */
@@ -281,5 +283,32 @@ public final class TableStates {
             });
         }
         return all;
+    }
+
+    /** Builds the status of a table's resource-based policies for the admin API. */
+    private static final class PolicyStatus {
+        private PolicyStatus() {}
+
+        /** Returns null if there is nothing to report. */
+        static TableState.Policies of(Table table, String rejectionOrNull) {
+            List<String> warnings = Stream.ofNullable(table.definition().options().policies())
+                    .flatMap(policies -> Stream.of(policies.table(), policies.stream()))
+                    .filter(Objects::nonNull)
+                    .flatMap(policy -> warnings(policy, table.name()).stream())
+                    .distinct()
+                    .toList();
+            return rejectionOrNull == null && warnings.isEmpty()
+                    ? null
+                    : new TableState.Policies(rejectionOrNull, warnings);
+        }
+
+        /** Earlier releases created a table even if its policy was invalid. */
+        private static List<String> warnings(String policy, String table) {
+            try {
+                return Policy.ofResource(policy).warnings(table);
+            } catch (PolicyException unknown) {
+                return List.of("The policy denies all requests, because it cannot be evaluated: " + unknown.getMessage());
+            }
+        }
     }
 }

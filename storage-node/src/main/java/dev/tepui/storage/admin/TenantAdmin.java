@@ -11,7 +11,6 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -46,9 +45,6 @@ public record TenantAdmin(Tables tables, Groups groups, boolean hasObjectStore) 
     /** The catalogue, once it has the tenants of the pool's predecessors. */
     private CompletionStage<Catalogue> registry() {
         return tables.latest().thenApply(catalogue -> {
-            if (!catalogue.supports(PoolFeature.TENANTS)) {
-                throw new Groups.UnavailableException(PoolFeature.TENANTS.rejection());
-            }
             if (hasObjectStore && !Takeover.of(catalogue).isSearched()) {
                 throw new Groups.UnavailableException("The pool has not read the tenants of its predecessors yet");
             }

@@ -112,13 +112,7 @@ public final class Api {
         ConflictRetries conflicts = new ConflictRetries(
                 parts.scheduler(), parts.scheduler().machine().random());
         Transactions transactions = new Transactions(
-                new Transactions.Parts(
-                        pool.groups(),
-                        conflicts,
-                        parts.scheduler(),
-                        parts.scheduler().machine()::uuid,
-                        pool.clock(),
-                        pool.placements()::poolVersion),
+                pool.groups(), conflicts, parts.scheduler(), parts.scheduler().machine()::uuid, pool.clock(),
                 parts.adaptation().storedTokens());
         Operations operations = new Operations(
                 model,
@@ -131,7 +125,6 @@ public final class Api {
                         encryption,
                         settings.collectionMaxBytes(),
                         pool.clock(),
-                        pool.placements()::poolVersion,
                         parts.capacities(),
                         pool.hotKeys().counters(),
                         new Operations.Regions(parts.link(), parts.scheduler())));

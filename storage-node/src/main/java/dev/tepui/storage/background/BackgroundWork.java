@@ -1,5 +1,6 @@
 package dev.tepui.storage.background;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.background.deletion.KeptExpiry;
 import dev.tepui.storage.background.deletion.KeptTableEvictor;
@@ -58,7 +59,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -72,7 +72,6 @@ import java.util.function.Supplier;
 public final class BackgroundWork implements AutoCloseable {
     private static final long TRIMMING_MAX_MILLIS = 60_000;
     private static final int DELIVERY_THREADS = 2;
-    private static final int RELEASING_STEPS = 2;
 
     /** A store, the control of its compactions, and whether the pool has an object store. */
     public record Storage(Store store, Compactions compactions, SyncDelays syncs, boolean hasObjectStore) {}
@@ -90,11 +89,11 @@ public final class BackgroundWork implements AutoCloseable {
     private record FinalWork(Runnable announce, Supplier<CompletionStage<?>> finish) {}
 
     private final List<Worker> workers = new ArrayList<>();
-    private final List<Runnable> startActions = new ArrayList<>();
     private final List<FinalWork> finalWork = new ArrayList<>();
     private final List<Function<Table, List<ChangeConsumer>>> consumers = new ArrayList<>();
     private final Map<Class<? extends Job.Work>, JobWork> jobs = new HashMap<>();
     private final List<TableStep> tableSteps = new ArrayList<>();
+    private final List<TableStep> releasingSteps = new ArrayList<>();
     private final Executor deliveryThreads;
     private final DeliveryScheduler deliveries;
     private final ExpirySweeper expirySweeping;
@@ -105,6 +104,8 @@ public final class BackgroundWork implements AutoCloseable {
     private final CrashGuard crashGuard;
     private final KeptTableEvictor evictor;
     private final BackgroundRunner runner;
+    private final CompletionStage<Void> supportedVersion;
+    private boolean closed;
 
     /**
      * Creates the workers of the core; {@link #start} starts them.
@@ -122,6 +123,7 @@ public final class BackgroundWork implements AutoCloseable {
             O observer,
             ObjIntConsumer<String> expired) {
         this.runner = runner;
+supportedVersion = pool.placements().supportedVersion();
         Groups groups = pool.groups();
         Tables tables = pool.tables();
         deliveryThreads = runner.lane("delivery", DELIVERY_THREADS);
@@ -140,7 +142,7 @@ public final class BackgroundWork implements AutoCloseable {
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
-        add(new TimeMarker(groups, tables::current, pool::leads, pool.clock(), pool.placements()::poolVersion, runner));
+        add(new TimeMarker(groups, tables::current, pool::leads, pool.clock(),  runner));
         transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
         add(new GroupRebalancer(groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
         add(new GroupMover(
@@ -163,13 +165,7 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.resourcePressure()::reserveBytes,
                 runner.machine().processors(),
                 runner));
-        versionUpgrader = add(new PoolVersionUpgrader(
-                groups,
-                pool.placements(),
-                pool::leads,
-                pool.self(),
-                pool.consensus().messenger(),
-                runner));
+        versionUpgrader = new PoolVersionUpgrader(groups, pool.placements(), pool::leads, pool.self(), pool.consensus().messenger(), runner);
         expirySweeping = add(new ExpirySweeper(
                 groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired));
         add(new VectorLoader(pool.vectors(), runner));
@@ -197,8 +193,8 @@ public final class BackgroundWork implements AutoCloseable {
                 new RestoreSwitchStep(groups, catalogue, sealing),
                 new IndexCompletionStep(groups),
                 new TimeToLivePropagationStep(groups),
-                new VersionCleanupStep(groups),
-                new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
+                new VersionCleanupStep(groups)));
+releasingSteps.addAll(List.of(new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
                 new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore)));
         TableStepRunner steps =
                 add(new TableStepRunner(tableSteps, catalogue, () -> pool.leadsWithTime(Replica.CATALOGUE), runner));
@@ -232,14 +228,9 @@ public final class BackgroundWork implements AutoCloseable {
         return worker;
     }
 
-    /** Adds an action that runs after the workers have started. */
-    public void onStart(Runnable action) {
-        startActions.add(action);
-    }
-
     /** Adds a step of table changes. It has priority only over the steps that release replaced and deleted tables. */
     public void addTableStep(TableStep step) {
-        tableSteps.add(tableSteps.size() - RELEASING_STEPS, step);
+        tableSteps.add(step);
     }
 
     /** Adds the consumers of one kind that a table has. */
@@ -257,11 +248,22 @@ public final class BackgroundWork implements AutoCloseable {
         finalWork.add(new FinalWork(announce, finish));
     }
 
-    /** Starts all tasks. */
-    public void start() {
-        crashGuard.start();
-        workers.forEach(Worker::start);
-        startActions.forEach(Runnable::run);
+    /**
+     * Starts the task that raises the pool version. The others write formats that only the previous release and this one read, so they start when the pool has their version.
+     *
+     * @return completes when all tasks have started
+     */
+    public CompletionStage<Void> start() {
+        versionUpgrader.start();
+        return supportedVersion.thenRunAsync(this::startWorkers, task -> runner.schedule(task, 0));
+    }
+
+    private synchronized void startWorkers() {
+        if (!closed) {
+            tableSteps.addAll(releasingSteps);
+crashGuard.start();
+workers.forEach(Worker::start);
+        }
     }
 
     /** Called when the node begins to stop. */
@@ -271,9 +273,8 @@ public final class BackgroundWork implements AutoCloseable {
 
     /** Completes when the work that must precede a shutdown has ended. */
     public CompletionStage<Void> finish() {
-        return CompletableFuture.allOf(finalWork.stream()
-                .map(work -> work.finish().get().toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+        return Stages.all(finalWork.stream()
+                .map(work -> work.finish().get()));
     }
 
     /** Returns the threads on which changes are delivered. */
@@ -317,7 +318,9 @@ public final class BackgroundWork implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+closed = true;
+versionUpgrader.close();
         workers.forEach(Worker::close);
         runner.close();
         crashGuard.close();

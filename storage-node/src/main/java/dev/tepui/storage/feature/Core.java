@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature;
 
+import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -25,6 +26,7 @@ public record Core(
         PoolMember pool,
         BackgroundRunner runner,
         ObjectStores objectStores,
+Backups backups,
         Provisioning provisioning,
         BackgroundWork work,
         Api api,

@@ -65,8 +65,7 @@ final class AccessControl {
                             : new OperatorReviews(operatorOrNull, REVIEW_MILLIS, this::tenants),
                     new PeerGrantExchange(this::others, pool.consensus().messenger()),
                     scheduler,
-                    file,
-                    pool.placements()::poolVersion);
+                    file);
         }
 
         private TokenReviews tokenReviews() {
@@ -109,7 +108,6 @@ final class AccessControl {
                 file,
                 roles.tokenReviews(),
                 this::epochMillis,
-                roles.pool().placements()::poolVersion,
                 authorizer.roles());
         this.access = new AccessGate(
                 new AccessGate.Parts(

@@ -1,5 +1,8 @@
 package dev.tepui.storage.node;
 
+import java.util.function.LongSupplier;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
@@ -114,7 +117,7 @@ final class DataFiles implements Engines {
         try {
             return new RaftConsensus(
                     settings,
-                    new PoolIdentity(configuration.pool(), directory::poolId, placements::poolVersion, tls.members()),
+                    new PoolIdentity(configuration.pool(), directory::poolId,  tls.members()),
                     directory.incidents());
         } catch (IllegalStateException notListening) {
             throw new PortException(notListening.getMessage() + " (Raft port)");
@@ -250,5 +253,35 @@ final class DataFiles implements Engines {
     @Override
     public void close() {
         closing.closeAll();
+    }
+
+    /** Compares the store's index and filter blocks with the cache. It polls, because the store may wait for the disk. */
+    private static final class IndexMemoryMeter {
+        private static final long PERIOD_MILLIS = 60_000;
+
+        private final MemoryBudget memory;
+        private final LongSupplier indexBytes;
+        private volatile NodeStatus.IndexMemory latest;
+
+        IndexMemoryMeter(MemoryBudget memory, LongSupplier indexBytes) {
+            this.memory = memory;
+            this.indexBytes = indexBytes;
+        }
+
+        PeriodicTask task(Scheduler scheduler) {
+            Executor thread = scheduler.machine().waitingThreads("index-meter");
+            return new PeriodicTask(
+                    "index-measuring", PERIOD_MILLIS, scheduler, () -> CompletableFuture.runAsync(this::measure, thread));
+        }
+
+        private void measure() {
+            long bytes = indexBytes.getAsLong();
+            latest = new NodeStatus.IndexMemory(bytes, memory.indexCapacityBytes(), memory.totalForIndexes(bytes));
+        }
+
+        /** Empty until the first measurement. */
+        Optional<NodeStatus.IndexMemory> latest() {
+            return Optional.ofNullable(latest);
+        }
     }
 }

@@ -8,8 +8,6 @@ import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.KeyService;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.objectstore.encrypted.EncryptedStores;
 import dev.tepui.storage.objectstore.encrypted.ObjectKeys;
@@ -33,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages encryption at rest on a node. It starts encrypting files once the pool version allows it, follows key
+ * Manages encryption at rest on a node. It encrypts existing files, follows key
  * rotations, and reports to other members whether this node has keys. While some members have none, the data that they
  * read stays unencrypted.
  */
@@ -124,7 +122,7 @@ final class FileEncryption implements AutoCloseable {
         return new EncryptedStores(stores, objectKeys);
     }
 
-    /** Starts the background tasks. Encryption begins as soon as the pool allows it. */
+    /** Starts the background tasks. */
     void start(PoolMember pool, List<EncryptedFiles> encrypted, Scheduler scheduler) {
         if (ring == null) {
             return;
@@ -132,8 +130,7 @@ final class FileEncryption implements AutoCloseable {
         thread = scheduler.machine().newPool("encryption", 2, Integer.MAX_VALUE);
         ring.setReaderCheck(() -> allHaveKeys(pool));
         files = new FileEncryptionTask(encrypted);
-        Runnable step = () -> begin(pool.placements()::poolVersion);
-        tasks.add(task("file-encryption", FileEncryptionTask.STEP_MILLIS, scheduler, step)
+        tasks.add(task("file-encryption", FileEncryptionTask.STEP_MILLIS, scheduler, files::step)
                 .withRetryDelay(FAILED_STEP_RETRY_MILLIS));
         tasks.add(task("key-refresh", REFRESH_MILLIS, scheduler, ring::refresh));
         if (objectKeys != null) {
@@ -144,14 +141,6 @@ final class FileEncryption implements AutoCloseable {
 
     private PeriodicTask task(String name, long periodMillis, Scheduler scheduler, Runnable work) {
         return new PeriodicTask(name, periodMillis, scheduler, () -> CompletableFuture.runAsync(work, thread));
-    }
-
-    private void begin(PoolVersion version) {
-        if (!ring.isActive() && version.supports(PoolFeature.ENCRYPTION_AT_REST)) {
-            LOG.info("enabled encryption at rest for new files");
-            ring.activate();
-        }
-        files.step();
     }
 
     /** Blocks until all requests complete. A member that does not respond is not reading data at present. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import java.util.stream.Stream;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.admin.AdminRoutes;
 import dev.tepui.storage.admin.AdminServer;
@@ -24,7 +25,6 @@ import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.mounted.CredentialsFile;
 import dev.tepui.storage.mounted.tls.NodeTls;
@@ -67,7 +67,7 @@ import java.util.function.Supplier;
  * A storage node. Wires the components together and starts and stops them in order.
  *
  * <p>Startup order: data directory, store, consensus, router, admin port (probes respond from here on), membership, and
- * the API port once every local replica runs and the catalogue has caught up.
+ * the API port once every local replica runs, the pool has a supported version and the catalogue has caught up.
  *
  * <p>At shutdown, the node reports not ready, transfers leadership, accepts new connections until no more clients are
  * routed to it, drains API connections, and archives the last writes if the pool is losing quorum. It then closes
@@ -220,7 +220,7 @@ public final class Node implements AutoCloseable {
         AdminPort admin = new AdminPort(status, pool, backups, definitions, configuration.region(), scheduler);
         addStatusSections(status);
         integrity.register(admin.routes(), status);
-        return new Core(pool, runner, objectStores, provisioning, work, api, admin, counters, closing::add);
+        return new Core(pool, runner, objectStores, backups, provisioning, work, api, admin, counters, closing::add);
     }
 
     private AdminServer.Identity identity() {
@@ -303,8 +303,7 @@ public final class Node implements AutoCloseable {
     }
 
     private int groupsLeft(Placement placement) {
-        int splits = pool.placements().supports(PoolFeature.SPLITS) ? SplitPolicy.remainingForCells(placement) : 0;
-        return splits + RebalancePlanner.remainingMoves(placement, pool.loads().loads());
+        return SplitPolicy.remainingForCells(placement) + RebalancePlanner.remainingMoves(placement, pool.loads().loads());
     }
 
     private Provisioning provisioning(OperatorConnection operatorOrNull) {
@@ -352,7 +351,7 @@ public final class Node implements AutoCloseable {
         pool.recovery().requireEpoch(configuration.recoveryEpoch(), configuration.recoveryPoolId());
         pool.start();
         encryption.start(pool, engines.encryptedFiles(), scheduler);
-        work.start();
+        CompletionStage<Void> working = work.start();
         load.start();
         integrity.scrubber().start();
         Membership membership = pool.membership();
@@ -361,8 +360,7 @@ public final class Node implements AutoCloseable {
             membership.form(machine.uuid().toString());
         }
         membership
-                .complete()
-                .thenCompose(ignored -> ports.openToRegions())
+                .complete().thenCompose(ignored -> working).thenCompose(ignored -> ports.openToRegions())
                 .thenCompose(ignored -> pool.awaitCatalogue())
                 .thenCompose(ignored -> extension.prepare())
                 .thenCompose(ignored -> ports.openToClients())
@@ -398,7 +396,10 @@ public final class Node implements AutoCloseable {
         if (stopping || pool.leadership().draining()) {
             return Readiness.not(stopping ? "stopping" : "draining");
         }
-        if (readiness.ready() && !pool.vectors().areLoaded()) {
+        if (!pool.placements().supportedVersion().isDone() && (readiness.ready() || readiness.lacksOnlyLeaders())) {
+return new Readiness(Stream.concat(readiness.reasons().stream(), Stream.of(Placements.UNSUPPORTED_VERSION)).toList());
+}
+if (readiness.ready() && !pool.vectors().areLoaded()) {
             return Readiness.not("the vector indexes are still loading");
         }
         return readiness.ready() && (ports == null || !ports.isListening())

@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.admin.AdminServer;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.connection.ClientServer;
@@ -147,9 +148,8 @@ final class SocketListeners implements Listeners {
     @Override
     public CompletionStage<Void> drain() {
         return (functions == null ? DONE : functions.drain())
-                .thenCompose(drained -> CompletableFuture.allOf(servers.all().stream()
-                        .map(server -> server.stop(API_DRAIN).toCompletableFuture())
-                        .toArray(CompletableFuture[]::new)));
+                .thenCompose(drained -> Stages.all(servers.all().stream()
+                        .map(server -> server.stop(API_DRAIN))));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.tepui.storage.pool;
 
+import java.util.HashSet;
+import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
@@ -128,30 +131,20 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
     }
 
     /**
-     * The dependencies.
+     * Creates an instance with no replicas.
      *
      * @param placements the placement, updated from the local catalogue replica
      * @param vectorMemory the vector memory that all groups share
      * @param nanos a monotonic clock
      */
-    record Parts(
-            Store store,
-            Consensus consensus,
-            Placements placements,
-            Member self,
-            VectorMemory vectorMemory,
-            Prefetcher prefetcher,
-            LongSupplier nanos) {}
-
-    /** Creates an instance with no replicas. */
-    LocalGroups(Parts parts) {
-        this.nanos = parts.nanos();
-        this.store = parts.store();
-        this.consensus = parts.consensus();
-        this.placements = parts.placements();
-        this.self = parts.self();
-        this.vectorMemory = parts.vectorMemory();
-        this.prefetcher = parts.prefetcher();
+    LocalGroups(Store store, Consensus consensus, Placements placements, Member self, VectorMemory vectorMemory, Prefetcher prefetcher, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.store = store;
+        this.consensus = consensus;
+        this.placements = placements;
+        this.self = self;
+        this.vectorMemory = vectorMemory;
+        this.prefetcher = prefetcher;
         this.memory = new MemoryView(store);
         PendingBootstrap.all(store).forEach(bootstrap -> bootstraps.put(bootstrap.child(), bootstrap));
     }
@@ -480,5 +473,21 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
 
     private Local local(int group) {
         return group < Replica.CATALOGUE || group >= GroupLayout.GROUPS_MAX ? null : locals.get(group + 1);
+    }
+
+    /** Finds the tables and indexes that have provisioned capacity. */
+    private static final class ProvisionedTables {
+        private ProvisionedTables() {}
+
+        static Set<Integer> numbers(Catalogue catalogue) {
+            Set<Integer> numbers = new HashSet<>();
+            for (Table table : catalogue.tables().values()) {
+                if (table.definition().billingMode() == TableDefinition.BillingMode.PROVISIONED) {
+                    numbers.add(table.number());
+                    table.consumers().indexes().all().forEach(index -> numbers.add(index.number()));
+                }
+            }
+            return numbers;
+        }
     }
 }

@@ -7,7 +7,6 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.vector.HnswCache;
 import dev.tepui.storage.model.catalogue.TableAccounts;
 import dev.tepui.storage.model.pool.MemberList.Member;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.CatalogueSync;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
@@ -111,26 +110,13 @@ public final class PoolMember implements AutoCloseable {
         ThreadCounts threads = ThreadCounts.forCpus(machine.processors());
         Consensus consensus = parts.consensus();
         Placements placements = parts.placements();
-        locals = new LocalGroups(new LocalGroups.Parts(
-                parts.store(),
-                consensus,
-                placements,
-                parts.self(),
-                parts.vectors.memory(),
-                new Prefetcher(
+        locals = new LocalGroups(parts.store(), consensus, placements, parts.self(), parts.vectors.memory(), new Prefetcher(
                         newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
-                        new PrefetchClock(parts.scheduler())),
-                parts.scheduler()::nowNanos));
+                        new PrefetchClock(parts.scheduler())), parts.scheduler()::nowNanos);
         accounts = new TableAccounts(locals::catalogue);
         vectors = newVectors();
         router = newRouter(threads);
-        resourcePressure = new ResourcePressure(new ResourcePressure.Parts(
-                placements,
-                parts.self(),
-                consensus.messenger(),
-                parts.scheduler(),
-                parts.volume(),
-                vectors::areNearlyFull));
+        resourcePressure = new ResourcePressure(placements, parts.self(), consensus.messenger(), parts.scheduler(), parts.volume(), vectors::areNearlyFull);
         groups = protectedGroups();
         supervision = new ReplicaSupervision(parts, locals, router);
         loads = new LoadReports(
@@ -217,7 +203,7 @@ public final class PoolMember implements AutoCloseable {
     }
 
     private LocalVectors newVectors() {
-        HnswCache cache = new HnswCache(parts.vectors().files(), this::maySaveHnswIndexes);
+        HnswCache cache = new HnswCache(parts.vectors().files(), () -> !resourcePressure().disk().nearlyLow());
         return new LocalVectors(parts.vectors().memory(), cache, locals::catalogue, locals::vectors);
     }
 
@@ -232,7 +218,6 @@ public final class PoolMember implements AutoCloseable {
                 parts.self(),
                 locals,
                 parts.consensus().messenger(),
-                parts.placements()::poolVersion,
                 parts.scheduler(),
                 new Admission(
                         parts.scheduler(), machine.processors(), parts.cpus().load(), accounts),
@@ -250,11 +235,6 @@ public final class PoolMember implements AutoCloseable {
         return vectors.haveNoRoomForAnIndex() || resourcePressure.isMemoryForVectorsLow();
     }
 
-    private boolean maySaveHnswIndexes() {
-        return parts.placements().supports(PoolFeature.HNSW_FILES)
-                && !resourcePressure.disk().nearlyLow();
-    }
-
     /** Returns an upper bound on the memory for one more index, summed over the members of a zone. */
     private long roomForVectors() {
         LocalVectors.State state = vectors.state();
@@ -265,20 +245,14 @@ public final class PoolMember implements AutoCloseable {
 
     private CapacityCoordinatorClient capacityClient() {
         Consensus consensus = parts.consensus();
-        return new CapacityCoordinatorClient(new CapacityCoordinatorClient.Parts(
-                () -> consensus
+        return new CapacityCoordinatorClient(() -> consensus
                         .replica(Replica.CATALOGUE)
                         .flatMap(Replica::leader)
-                        .orElse(null),
-                () -> consensus
+                        .orElse(null), () -> consensus
                         .replica(Replica.CATALOGUE)
                         .filter(Replica::isLeader)
                         .map(replica -> replica.status().term())
-                        .orElse(0L),
-                consensus.messenger(),
-                parts.scheduler(),
-                parts.placements()::poolVersion,
-                locals::catalogue));
+                        .orElse(0L), consensus.messenger(), parts.scheduler(), locals::catalogue);
     }
 
     /** Dispatches the requests of other members. Subsystems outside this class register their own handlers here. */
@@ -297,7 +271,7 @@ public final class PoolMember implements AutoCloseable {
 
     /**
      * Completes when this member's catalogue has caught up, or after a few seconds without a quorum. Until then it is
-     * that of the last flush, with tables, policies and a pool version of any age.
+     * that of the last flush, with tables and policies of any age.
      */
     public CompletionStage<Void> awaitCatalogue() {
         return tables().latest()

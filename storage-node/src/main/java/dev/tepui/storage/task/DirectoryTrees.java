@@ -1,11 +1,11 @@
 package dev.tepui.storage.task;
 
+import org.apache.commons.io.file.PathUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,13 +26,8 @@ public final class DirectoryTrees {
 
     /** Deletes a directory recursively, if it exists. */
     public static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+        if (Files.exists(directory)) {
+PathUtils.deleteDirectory(directory);
+}
     }
 }

@@ -11,7 +11,6 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.pool.VersionState;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.SweepSettings;
@@ -31,7 +30,6 @@ import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.protection.Disk;
 import dev.tepui.storage.simulation.MemoryTables;
-import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -164,18 +162,10 @@ class AdminServerTest {
         Groups groups = new StatisticsOnly();
         Backups backups = new Backups(groups, () -> "pool", false, () -> 3, FakePoolTime.of(() -> NOW_MILLIS), () -> 1);
         FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups), new Random(1));
-        TableStates states = FullTableStates.of(
-                backups::unavailableReason,
-                new TableStates.Parts(
-                        groups,
-                        "us-east-1",
-                        FakePoolTime.of(() -> NOW_MILLIS),
-                        tables::current,
-                        () -> false,
-                        new RealTime()));
+        TableStates states = FullTableStates.of(backups::unavailableReason, groups, FakePoolTime.of(() -> NOW_MILLIS), tables::current);
         TableDefinitionJson definitions = new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS));
         fences.register(routes);
-        new PlacementAdmin(tables, groups, () -> placement, () -> PoolVersion.FIRST).register(routes, fences);
+        new PlacementAdmin(tables, groups, () -> placement).register(routes, fences);
         new TableAdmin(tables, backups, states, definitions).register(routes, fences);
         new BackupAdmin(tables, groups, backups, "us-east-1").register(routes, fences);
     }

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.admin.Bodies;
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
@@ -22,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the fencing of operator calls that a paused member executes late. */
@@ -35,11 +31,6 @@ class FenceAdminTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final FenceAdmin admin = new FenceAdmin(pool, new FencingTokens(pool, pool), new Random(1));
-
-    @BeforeEach
-    void upgrade() {
-        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.FENCES.since()));
-    }
 
     private static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
@@ -91,12 +82,4 @@ class FenceAdminTest {
         assertThat(await(admin.check(Account.OWNER, first)).status()).isEqualTo(409);
     }
 
-    @Test
-    void shouldIssueNoTokensBeforeAllMembersAreUpgraded() {
-        InMemoryPool old = new InMemoryPool();
-
-        assertThat(await(new FenceAdmin(old, new FencingTokens(old, old), new Random(1)).issue())
-                        .status())
-                .isEqualTo(404);
-    }
 }

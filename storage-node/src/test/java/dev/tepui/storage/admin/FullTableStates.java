@@ -1,5 +1,9 @@
 package dev.tepui.storage.admin;
 
+import dev.tepui.storage.simulation.RealTime;
+import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.feature.backup.RestoreStates;
 import dev.tepui.storage.feature.backup.TableBackups;
 import dev.tepui.storage.feature.migration.MigrationStates;
@@ -10,17 +14,19 @@ import java.util.function.Supplier;
 
 /** Creates table states with the sections of all features. */
 public final class FullTableStates {
+    private static final String REGION = "us-east-1";
+
     private FullTableStates() {}
 
     /** {@code obstacle} supplies the reason why no backup is possible now, or null. */
-    public static TableStates of(Supplier<String> obstacle, TableStates.Parts parts) {
-        TableStates states = new TableStates(parts);
-        states.add(SinkStates.section(parts.groups()));
-        states.add(ReplicaStates.section(parts.groups()));
-        states.add(MigrationStates.section(parts.groups()));
+    public static TableStates of(Supplier<String> obstacle, Groups groups, PoolTime poolTime, Supplier<Catalogue> catalogue) {
+        TableStates states = new TableStates(groups, REGION, poolTime, catalogue, () -> false, new RealTime());
+        states.add(SinkStates.section(groups));
+        states.add(ReplicaStates.section(groups));
+        states.add(MigrationStates.section(groups));
         states.add(ScalingFeature::describe);
-        states.add(TableBackups.section(parts.groups(), obstacle));
-        states.add(RestoreStates.section(parts.region()));
+        states.add(TableBackups.section(groups, obstacle));
+        states.add(RestoreStates.section(REGION));
         return states;
     }
 }

@@ -9,14 +9,12 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationProgress;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
-import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -66,15 +64,7 @@ class MigrationJsonTest {
             tables,
             new Backups(
                     groups, () -> "pool", false, () -> PoolVersion.NEWEST, FakePoolTime.of(() -> NOW_MILLIS), () -> 1),
-            FullTableStates.of(
-                    () -> null,
-                    new TableStates.Parts(
-                            groups,
-                            "us-east-1",
-                            FakePoolTime.of(() -> nowMillis),
-                            groups::catalogue,
-                            () -> false,
-                            new RealTime())),
+            FullTableStates.of(() -> null, groups, FakePoolTime.of(() -> nowMillis), groups::catalogue),
             DEFINITIONS);
 
     private static JsonObject manifest() throws IOException {
@@ -95,7 +85,6 @@ class MigrationJsonTest {
     }
 
     private MigrationSession follow() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.MIGRATION.since()));
         put(manifest());
         done(new ConsumerPropagationStep(groups).take(groups.catalogue().get("orders")));
         MigrationSession session =
@@ -155,15 +144,6 @@ class MigrationJsonTest {
                 .isFalse();
         assertThat(put(without.putNull("migration")).getJsonObject("migration").getBoolean("removed"))
                 .isTrue();
-    }
-
-    @Test
-    void shouldWaitForTheUpgradeButAcceptARemoval() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BULK_PUTS.since()));
-
-        assertThat(put(manifest()).getString("message"))
-                .isEqualTo("Live migration becomes available when all members of the pool have been upgraded");
-        assertThat(put(manifest().putNull("migration")).getString("status")).isEqualTo("ACTIVE");
     }
 
     @ParameterizedTest

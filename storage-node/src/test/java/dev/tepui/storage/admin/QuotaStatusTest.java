@@ -2,10 +2,7 @@ package dev.tepui.storage.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
@@ -52,7 +49,6 @@ class QuotaStatusTest {
 
     @Test
     void shouldKeepAndShowQuotas() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SPLITS.since()));
         assertThat(groups.catalogue().quotas()).isEqualTo(Quotas.UNLIMITED);
 
         Quotas quotas = new Quotas(0, 1000, 20_000, 5000);
@@ -68,7 +64,6 @@ class QuotaStatusTest {
 
     @Test
     void shouldAddUpWhatTablesHaveProvisioned() throws IOException {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SPLITS.since()));
         byte[] definition = golden("put-table-with-autoscaling.json")
                 .toJsonObject()
                 .getJsonObject("definition")
@@ -83,10 +78,4 @@ class QuotaStatusTest {
                 .isEqualTo(new JsonObject().put("readUnits", 25).put("writeUnits", 15));
     }
 
-    @Test
-    void shouldOmitQuotasWhileMembersRunAnOlderRelease() {
-        assertThat(shown().fieldNames()).doesNotContain("quotas", "provisioned");
-        assertThat(set(new Quotas(1, 1, 1, 1))).isInstanceOf(Reply.Rejected.class);
-        assertThat(groups.catalogue().quotas()).isEqualTo(Quotas.UNLIMITED);
-    }
 }

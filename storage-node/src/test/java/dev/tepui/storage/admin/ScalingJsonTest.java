@@ -1,11 +1,11 @@
 package dev.tepui.storage.admin;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
@@ -15,7 +15,6 @@ import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
-import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -53,19 +52,10 @@ class ScalingJsonTest {
             new Backups(
                     groups,
                     () -> "pool",
-                    true,
-                    () -> PoolFeature.SPLITS.since(),
+                    false, () -> PoolVersion.PREVIOUS,
                     FakePoolTime.of(() -> NOW_MILLIS),
                     () -> 1),
-            FullTableStates.of(
-                    () -> null,
-                    new TableStates.Parts(
-                            groups,
-                            "us-east-1",
-                            FakePoolTime.of(() -> NOW_MILLIS),
-                            groups::catalogue,
-                            () -> false,
-                            new RealTime())),
+            FullTableStates.of(() -> null, groups, FakePoolTime.of(() -> NOW_MILLIS), groups::catalogue),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     private JsonObject put(JsonObject body) {
@@ -84,13 +74,8 @@ class ScalingJsonTest {
         return golden("put-table-with-autoscaling.json");
     }
 
-    private void raise(int version) {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(version));
-    }
-
     @Test
     void shouldDeclareAndShowWhatIsScaledAsTheGoldenFiles() throws IOException {
-        raise(PoolFeature.SPLITS.since());
         JsonObject state = put(manifest());
         GoldenFile.assertMatches(GOLDEN.resolve(STATE), state.encodePrettily() + "\n");
         assertThat(state.getJsonObject("autoscaling")).isEqualTo(manifest().getJsonObject("autoscaling"));
@@ -105,7 +90,6 @@ class ScalingJsonTest {
 
     @Test
     void shouldDistinguishUnspecifiedFromEmpty() throws IOException {
-        raise(PoolFeature.SPLITS.since());
         JsonObject scaled = put(manifest());
         JsonObject silent = manifest();
         silent.remove("autoscaling");
@@ -122,7 +106,6 @@ class ScalingJsonTest {
      */
     @Test
     void shouldShowAllScaledUnitsAndOnlyDeclaredBounds() throws IOException {
-        raise(PoolFeature.SPLITS.since());
         put(manifest());
         ScalableDimension reads = new ScalableDimension("orders", null, Units.READ);
         ScalableTarget declared = ScalableTarget.declared(reads, new ScalableTarget.Declared(1, 9, 70), "id", 1);
@@ -144,16 +127,6 @@ class ScalingJsonTest {
 
         assertThat(state.getJsonObject("autoscaling")).isEqualTo(manifest().getJsonObject("autoscaling"));
         assertThat(state.getJsonArray("scaledUnits")).hasSize(3).contains(new JsonObject("{\"units\":\"READ\"}"));
-    }
-
-    @Test
-    void shouldServeTheTableWhileMembersDoNotSupportScaling() throws IOException {
-        raise(PoolFeature.BACKUPS.since());
-
-        JsonObject state = put(manifest());
-
-        assertThat(state.containsKey("autoscaling")).isFalse();
-        assertThat(groups.catalogue().scaling()).isEmpty();
     }
 
     @ParameterizedTest

@@ -3,12 +3,8 @@ package dev.tepui.storage.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.group.consensus.Replica;
-import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
-import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the policies that a Table resource declares. */
@@ -36,23 +31,8 @@ class TablePoliciesTest {
     private final TableAdmin admin = new TableAdmin(
             pool,
             new Backups(pool, () -> "pool", false, () -> 5, FakePoolTime.of(pool::nowMillis), () -> 1),
-            FullTableStates.of(
-                    () -> null,
-                    new TableStates.Parts(
-                            pool,
-                            "us-east-1",
-                            new FakePoolTime(OptionalLong::empty),
-                            pool::current,
-                            () -> false,
-                            new RealTime())),
+            FullTableStates.of(() -> null, pool, new FakePoolTime(OptionalLong::empty), pool::current),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
-
-    @BeforeEach
-    void letAllMembersKnowPolicies() {
-        pool.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()))
-                .toCompletableFuture()
-                .join();
-    }
 
     private static String policy(String action) {
         return "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": \"*\", \"Action\": \"" + action

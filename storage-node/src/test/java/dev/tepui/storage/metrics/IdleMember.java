@@ -1,5 +1,6 @@
 package dev.tepui.storage.metrics;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -63,7 +64,7 @@ final class IdleMember {
                         writePath(),
                         indexMemory(),
                         new OwnFilesMetrics(() -> OptionalLong.of(100)),
-                        new AdmissionMetrics(new Admission(new VirtualTime(), 2)),
+                        new AdmissionMetrics(new Admission(new VirtualTime(), 2, () -> -1, table -> Account.OWNER)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
                                 () -> catalogue, new InMemoryPool(), group -> true, replicas)),
                         new TableLimitMetrics(() -> catalogue),

@@ -1,5 +1,6 @@
 package dev.tepui.storage.metrics;
 
+import dev.tepui.storage.model.identity.Account;
 import static dev.tepui.storage.metrics.IdleMember.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -343,8 +344,7 @@ class MetricsTest {
     }
 
     private static Change change(long atMillis, Change.Cause cause) {
-        return new Change(
-                new Position(1, 0), atMillis, Change.Kind.INSERT, cause, 7, new Bytes(new byte[] {1}), null, null);
+        return new Change(new Position(1, 0), atMillis, Change.Kind.INSERT, cause, 7, new Bytes(new byte[] {1}), null, null, 0);
     }
 
     @Test
@@ -395,7 +395,7 @@ class MetricsTest {
         new OwnFilesMetrics(() -> OptionalLong.of(1)).register(registry);
         new MigrationMetrics(List::of, () -> 0).register(registry);
         List.of(IdleMember.writePath(), IdleMember.indexMemory(), cache()).forEach(registry::register);
-        new AdmissionMetrics(new Admission(new VirtualTime(), 2)).register(registry);
+        new AdmissionMetrics(new Admission(new VirtualTime(), 2, () -> -1, table -> Account.OWNER)).register(registry);
         List.of(new StoppedGroupMetrics(List::of), IdleMember.integrity()).forEach(registry::register);
         checkValues();
         checkDocumented();

@@ -230,7 +230,7 @@ class ForcedRecoveryTest {
                 TableDefinition.BillingMode.PAY_PER_REQUEST,
                 null,
                 TableDefinition.Options.NONE);
-        Command declare = new Command.DeclareTable(definition, "resource", "id of " + name, 1);
+        Command declare = new Command.DeclareTable(definition, null, "resource", "id of " + name, 1);
         return ((Reply.TableIs) write(Replica.CATALOGUE, declare)).table();
     }
 

@@ -164,7 +164,7 @@ class PoisonEntryTest {
             Replica leader = pool.leader(group).pool.consensus().replica(group).orElseThrow();
             IntStream.range(0, attempts)
                     .mapToObj(attempt ->
-                            leader.propose(CommandCodec.encode(new Request(UUID.randomUUID(), 0, attempt, command))))
+                            leader.propose(CommandCodec.encode(new Request(UUID.randomUUID(), 0, attempt, null, command))))
                     .toList()
                     .getFirst()
                     .toCompletableFuture()
@@ -261,7 +261,7 @@ class PoisonEntryTest {
     }
 
     private static Command declare(String name) {
-        return new Command.DeclareTable(Machines.definition(name, false), "resource", "id of " + name, 1);
+        return new Command.DeclareTable(Machines.definition(name, false), null, "resource", "id of " + name, 1);
     }
 
     private static void until(Callable<Boolean> condition) {

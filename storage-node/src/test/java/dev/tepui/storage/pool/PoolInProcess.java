@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
@@ -131,7 +132,7 @@ final class PoolInProcess implements AutoCloseable {
                             purgeEntries,
                             1L << 40,
                             purgeMillis),
-                    new PoolIdentity("default", directory::poolId, placements::poolVersion));
+                    new PoolIdentity("default", directory::poolId));
             pool = new PoolMember(new PoolMember.Parts(
                     directory,
                     openStore,
@@ -152,7 +153,7 @@ final class PoolInProcess implements AutoCloseable {
                     self.address(),
                     time,
                     pool.repairs()::verifyLastCopy);
-            runner = new BackgroundRunner(time);
+            runner = new BackgroundRunner(time, new BackgroundBudget(time, 1));
             comparisons =
                     new ReplicaComparisons(pool, runner, Duration.ofDays(7).toMillis());
             consensus.messenger().handle(pool.messages());

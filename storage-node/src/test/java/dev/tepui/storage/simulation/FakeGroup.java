@@ -69,7 +69,7 @@ public final class FakeGroup {
 
     private Replica.Applied applied(byte[] command) {
         byte[] reply = apply(command);
-        return new Replica.Applied(index, reply);
+        return new Replica.Applied(index, reply, 0);
     }
 
     private byte[] apply(byte[] command) {

@@ -65,7 +65,7 @@ public final class MachineGroups implements Groups {
         GroupStateMachine machine = machines.get(group);
         long index = machine.applied().index();
         byte[] request =
-                CommandCodec.encode(new Request(UUID.randomUUID(), index, clock.applyAsLong(index + 1), command));
+                CommandCodec.encode(new Request(UUID.randomUUID(), index, clock.applyAsLong(index + 1), null, command));
         StateMachine.Entry entry = new StateMachine.Entry(index + 1, 1, request);
         return CommandCodec.decodeReply(machine.apply(List.of(entry)).get(0));
     }

@@ -1,9 +1,8 @@
 package dev.tepui.storage.simulation;
 
-import dev.tepui.storage.model.catalogue.AttributeListRegistry;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
-import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
@@ -17,7 +16,6 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.control.catalogue.Tables;
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -52,18 +50,7 @@ public final class MemoryTables implements Tables {
 
     @Override
     public synchronized Catalogue current() {
-        return new Catalogue(
-                number,
-                new TreeMap<>(tables),
-                Collections.emptySortedMap(),
-                Collections.emptySortedMap(),
-                new TreeMap<>(scaling),
-                sweeps,
-                quotas,
-                AttributeListRegistry.NONE,
-                placement,
-                PoolVersion.FIRST,
-                Takeover.NONE);
+        return new Catalogue(number, new TreeMap<>(tables)).withScaling(new TreeMap<>(scaling)).withPlacement(placement).withPoolVersion(PoolVersion.FIRST).withSettings(new Catalogue.Settings(sweeps, quotas, Tenants.NONE));
     }
 
     @Override

@@ -25,7 +25,6 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +61,7 @@ final class BareReplicas implements AutoCloseable {
         layout = placement == null ? GroupLayout.of(groups) : placement.layout();
         raft = new RaftConsensus(
                 new RaftSettings(data.resolve("raft"), address, address, 8010, 1000, 512, 1, 1, 100),
-                new PoolIdentity("default", () -> "", () -> PoolVersion.FIRST));
+                new PoolIdentity("default", () -> ""));
         for (int group = Replica.CATALOGUE; group < layout.count(); group++) {
             GroupStateMachine machine = new GroupStateMachine(Shard.of(layout, group), store);
             machines.put(group, machine);
@@ -85,7 +84,7 @@ final class BareReplicas implements AutoCloseable {
     /** Applies a command in a group. */
     Reply apply(int group, Command command) {
         Request request =
-                new Request(UUID.randomUUID(), machines.get(group).applied().index(), 1_700_000_000_000L, command);
+                new Request(UUID.randomUUID(), machines.get(group).applied().index(), 1_700_000_000_000L, null, command);
         return CommandCodec.decodeReply(((Replica.Applied) propose(group, CommandCodec.encode(request))).reply());
     }
 

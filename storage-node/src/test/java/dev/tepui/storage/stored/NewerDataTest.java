@@ -13,7 +13,6 @@ import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Request;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.NodeInProcess;
 import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @IntegrationTest
 class NewerDataTest {
     private static final int KIND_AT = 1 + 2 * Long.BYTES + 1 + Long.BYTES;
-    private static final byte WRITE = 1;
+    private static final byte WRITE = 5;
     private static final byte REJECTED = 2;
 
     private final StoredVersion version = StoredVersion.ofThisRelease();
@@ -61,7 +60,7 @@ class NewerDataTest {
 
     /** A request with a command that only a later version knows. */
     private static byte[] newerCommand() {
-        byte[] request = CommandCodec.encode(new Request(UUID.randomUUID(), 0, 1, new Command.FinishIndex(7, 17)));
+        byte[] request = CommandCodec.encode(new Request(UUID.randomUUID(), 0, 1, null, new Command.FinishIndex(7, 17)));
         assertThat(request[KIND_AT]).isEqualTo((byte) 19);
         request[KIND_AT] = 77;
         return request;
@@ -131,7 +130,7 @@ class NewerDataTest {
     void shouldRejectMessagesOfANewerMember() throws IOException {
         String address = environment.get("TEPUI_ADDRESS");
         RaftSettings other = RaftSettings.of(directory.resolve("other"), "127.55.0.3", "127.55.0.3", 8010);
-        PoolIdentity pool = new PoolIdentity("default", () -> "", () -> PoolVersion.FIRST);
+        PoolIdentity pool = new PoolIdentity("default", () -> "");
         try (NodeInProcess node = NodeInProcess.start(environment).awaitServing();
                 RaftConsensus member = new RaftConsensus(other, pool)) {
             assertThat(node).isNotNull();
@@ -142,8 +141,7 @@ class NewerDataTest {
                     .put(newerCommand())
                     .array();
             byte[] response = send(messenger, address, write);
-            // The response includes the member's times as soon as the pool has raised its version.
-            assertThat(response[0]).isIn(REJECTED, (byte) (0x40 | REJECTED));
+            assertThat(response[0]).isEqualTo((byte) (0x40 | REJECTED));
             assertThat(new String(response, StandardCharsets.UTF_8)).endsWith("unreadable: command of unknown kind 77");
             assertThatThrownBy(() -> send(messenger, address, new byte[] {99}))
                     .hasMessageContaining("unknown kind of message 99");

@@ -39,7 +39,7 @@ final class StoredArchives {
                 new Capture.Spec(ArchiveProgress.captureOf(archive), new Images(false, true), Capture.Use.DELIVER);
         for (int group = 0; group < layout.count(); group++) {
             done(replicas.apply(group, new Command.MarkTime(MILLIS)));
-            done(replicas.apply(group, new Command.CaptureTable(table.number(), version, List.of(wish))));
+            done(replicas.apply(group, new Command.CaptureTable(table.number(), version, List.of(wish), null)));
             ArchiveProgress progress =
                     new ArchiveProgress(table.number(), archive, new Position(1, 0), MILLIS, MILLIS + 60_000, 1, 100);
             done(replicas.apply(group, new Command.NoteArchived(List.of(progress))));

@@ -2,8 +2,6 @@ package dev.tepui.storage.api.access;
 
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
@@ -95,7 +93,6 @@ public final class GrantCache {
     private final PeerGrantExchange members;
     private final Scheduler scheduler;
     private final GrantCacheFile kept;
-    private final PoolVersion version;
     private final Map<CacheKey, Decision> known = new ConcurrentHashMap<>();
 
     /** Keyed by {@link #queueOf}. Also the lock for its contents. */
@@ -109,13 +106,11 @@ public final class GrantCache {
             AccessReviews reviews,
             PeerGrantExchange members,
             Scheduler scheduler,
-            GrantCacheFile kept,
-            PoolVersion version) {
+            GrantCacheFile kept) {
         this.reviews = reviews;
         this.members = members;
         this.scheduler = scheduler;
         this.kept = kept;
-        this.version = version;
         long now = scheduler.nowMillis();
         for (GrantCacheFile.StoredDecision right : kept.read()) {
             // A grant may have been revoked while this member was down, so its check is due at once.
@@ -321,7 +316,7 @@ public final class GrantCache {
                     new Decision(responses.get(i), atMillis, atMillis),
                     (last, response) -> !last.allowed() && last.atMillis() > atMillis ? last : response);
         }
-        if (!revoked.isEmpty() && version.supports(PoolFeature.SHARED_DENIALS)) {
+        if (!revoked.isEmpty() ) {
             members.revoke(new PeerGrantExchange.Question(who.namespace(), who.name(), revoked));
         }
     }
@@ -350,13 +345,11 @@ public final class GrantCache {
         unansweredAtMillis = scheduler.nowMillis();
     }
 
-    /** The decisions that the next process needs. Earlier releases cannot read denials. */
+    /** The decisions that the next process needs.  */
     private List<GrantCacheFile.StoredDecision> decisions() {
-        boolean withDenials = version.supports(PoolFeature.SHARED_DENIALS);
         long now = scheduler.nowMillis();
         return known.entrySet().stream()
                 .filter(right -> now - right.getValue().atMillis() < OUTAGE_TTL_MILLIS)
-                .filter(right -> withDenials || right.getValue().allowed())
                 .map(right -> new GrantCacheFile.StoredDecision(
                         right.getKey().namespace(),
                         right.getKey().serviceAccount(),

@@ -93,12 +93,7 @@ public final class RequestPolicies {
         if (policy == null || isExempt(call, demand.action())) {
             return Verdict.SILENT;
         }
-        Policy parsed = PolicyCache.OF_RESOURCES.get(policy);
-        // A new table gets the policy of its manifest unchecked. During an upgrade, deny as the older members do.
-        boolean isPremature = demand.plan() == null && !parsed.isSupportedBy(catalogue.poolVersion());
-        return isPremature
-                ? Verdict.DENIED
-                : ask(parsed, demand, demand.isForeignTo(call.caller().principal()));
+        return ask(PolicyCache.OF_RESOURCES.get(policy), demand, demand.isForeignTo(call.caller().principal()));
     }
 
     /** The verdict of the caller's session policy; ALLOWED if there is none. */

@@ -1,5 +1,9 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.api.access.signature.Scope;
+import java.util.Objects;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.tepui.storage.api.access.signature.RequestHead;
 import dev.tepui.storage.api.access.signature.Signatures;
 import dev.tepui.storage.api.access.signature.Signatures.Computed;
@@ -26,6 +30,7 @@ public final class SignatureAuthentication implements Authentication {
     private static final String AMAZON = "x-amz-";
     private static final String TARGET = "x-amz-target";
     private static final int HASH_DIGITS = 64;
+    private static final int SIGNERS_MAX = 4_096;
     private static final String INVALID_TOKEN = "The security token included in the request is invalid";
 
     /**
@@ -42,6 +47,12 @@ public final class SignatureAuthentication implements Authentication {
 
     /** The access keys of one version of the settings, by ID. */
     private record Keys(AccessSettings settings, Map<String, Identity> byId) {}
+
+    /** What a client's Authorization header specifies apart from the signature, and repeats all day. */
+    private record Signer(String keyId, List<String> signedHeaders, Scope scope) {}
+
+    /** By the header's text up to the signature. Only verified requests add one, so that invented keys evict none. */
+    private final Cache<String, Signer> signers = Caffeine.newBuilder().maximumSize(SIGNERS_MAX).executor(Runnable::run).build();
 
     private final Supplier<AccessSettings> settings;
     private final Sessions sessions;
@@ -63,21 +74,50 @@ public final class SignatureAuthentication implements Authentication {
     @Override
     public Claim begin(RequestHead head, String service) {
         checkNoDuplicateHeaders(head);
-        AuthorizationHeader header = header(head);
+        checkNoSignatureInQuery(head);
+        String text = Objects.requireNonNullElse(head.header("authorization"), "");
+        String prefix = text.substring(0, Math.max(0, text.length() - HASH_DIGITS));
+        String time = head.header("x-amz-date");
+        Signer known = signers.getIfPresent(prefix);
+        if (known == null || time == null || !time.startsWith(known.scope().day()) || !known.scope().service().equals(service)) {
+            return parse(head, service, prefix);
+        }
+        SignatureTime.check(time, head.arrivedMillis().orElseGet(epochMillis));
+        checkSignedHeaders(head, known.signedHeaders());
+        return claim(head, known, time, text.substring(prefix.length()));
+    }
+
+    private Claim parse(RequestHead head, String service, String prefix) {
+        AuthorizationHeader header = AuthorizationHeader.of(head);
+        if (header == null) {
+            throw ApiError.of(Type.MISSING_AUTHENTICATION_TOKEN, "Request is missing Authentication Token");
+        }
         String time = time(head, header);
         SignatureTime.check(time, head.arrivedMillis().orElseGet(epochMillis));
-        List<String> signedHeaders = signedHeaders(head, header);
+        List<String> signedHeaders = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS).toLowerCase(Locale.ROOT).split(";"));
+checkSignedHeaders(head, signedHeaders);
         if (!header.algorithm().equals(Signatures.ALGORITHM)) {
             throw incomplete("Unsupported AWS 'algorithm': '" + header.algorithm() + "' (only " + Signatures.ALGORITHM
                     + " for now). ");
         }
         String credential = header.get(AuthorizationHeader.CREDENTIAL);
-        Signed signed = new Signed(signedHeaders, time, CredentialScope.check(credential, time, service));
-        String id = credential.substring(0, credential.indexOf('/'));
-        Identity identity = identity(id, head.header(SECURITY_TOKEN));
+        Scope scope = CredentialScope.check(credential, time, service);
+        Signer signer = new Signer(credential.substring(0, credential.indexOf('/')), signedHeaders, scope);
+        Claim claim = claim(head, signer, time, header.get(AuthorizationHeader.SIGNATURE));
+        return received -> {
+            Principal principal = claim.verify(received);
+            if (prefix.endsWith(AuthorizationHeader.SIGNATURE + "=")) {
+                signers.put(prefix, signer);
+            }
+            return principal;
+        };
+    }
+
+    private Claim claim(RequestHead head, Signer signer, String time, String signature) {
+        Identity identity = identity(signer.keyId(), head.header(SECURITY_TOKEN));
         checkDeclaredHash(declaredHash(head));
         return received -> {
-            check(head, signed, header.get(AuthorizationHeader.SIGNATURE), identity, received);
+            check(head, new Signed(signer.signedHeaders(), time, signer.scope()), signature, identity, received);
             return identity.principal();
         };
     }
@@ -103,7 +143,7 @@ public final class SignatureAuthentication implements Authentication {
                 || name.equalsIgnoreCase("host");
     }
 
-    private static AuthorizationHeader header(RequestHead head) {
+    private static void checkNoSignatureInQuery(RequestHead head) {
         boolean inQuery = head.query().contains("X-Amz-Algorithm=");
         if (inQuery && head.header("authorization") != null) {
             throw invalid("Found both 'X-Amz-Algorithm' as a query-string param and 'Authorization' as HTTP header.");
@@ -111,12 +151,7 @@ public final class SignatureAuthentication implements Authentication {
         if (inQuery) {
             throw invalid("Signatures in the query string are not supported by this version of Tepui: send them in the"
                     + " HTTP header 'Authorization'.");
-        }
-        AuthorizationHeader header = AuthorizationHeader.of(head);
-        if (header == null) {
-            throw ApiError.of(Type.MISSING_AUTHENTICATION_TOKEN, "Request is missing Authentication Token");
-        }
-        return header;
+}
     }
 
     /** Checks that all required parameters are present, and returns the signing time. */
@@ -142,10 +177,7 @@ public final class SignatureAuthentication implements Authentication {
      * Without TLS, the header that selects the operation must be signed like the body. Otherwise a request could be
      * replayed as another operation.
      */
-    private static List<String> signedHeaders(RequestHead head, AuthorizationHeader header) {
-        List<String> names = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS)
-                .toLowerCase(Locale.ROOT)
-                .split(";"));
+    private static void checkSignedHeaders(RequestHead head, List<String> names) {
         if (!names.contains("host")) {
             throw invalid("'Host' must be a 'SignedHeader' in the AWS Authorization.");
         }
@@ -153,7 +185,6 @@ public final class SignatureAuthentication implements Authentication {
             throw invalid("'X-Amz-Target' must be a 'SignedHeader' in the AWS Authorization."
                     + " A client that does not sign it must connect with TLS.");
         }
-        return names;
     }
 
     /** A session's secret is derived from its token, so its access key ID is unusable without the token. */

@@ -130,7 +130,7 @@ final class OperationExchange implements RequestOrigin {
         call = loop.dispatcher.read(caller, entry, bytes, body.memory());
         admission = loop.dispatcher.requireAdmission(call, this, timeline);
         parsed = CompletedRequest.Received.of(operation, requestId, call, request::getHeader);
-        loop.dispatcher.identify(call, Invocation.of(request::getHeader));
+        call.setInvocation(Invocation.of(request::getHeader));
         return visit.permit(call, entry)
                 .thenCompose(permitted -> entry.operation().handle(call));
     }

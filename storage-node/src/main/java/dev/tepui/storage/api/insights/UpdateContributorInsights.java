@@ -2,8 +2,6 @@ package dev.tepui.storage.api.insights;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
-import dev.tepui.storage.api.operation.UpgradeCheck;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.InsightsSetting;
 import dev.tepui.storage.model.table.InsightsSettings;
 import dev.tepui.storage.model.table.Table;
@@ -31,9 +29,6 @@ record UpdateContributorInsights(InsightsLookup lookup, Provisioning provisionin
             if (!changes) {
                 return CompletableFuture.completedFuture(response);
             }
-            // The catalogue checks this too, but the operator would first write the change to the resource.
-            UpgradeCheck.require(
-                    PoolFeature.CONTRIBUTOR_INSIGHTS, lookup.tables().current().poolVersion());
             return provisioning
                     .update(table, TableChange.builder().insights(wanted).build(), call.attempt("change"))
                     .thenApply(changed -> response);

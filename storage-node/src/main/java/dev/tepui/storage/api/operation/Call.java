@@ -14,7 +14,6 @@ import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -31,7 +30,6 @@ public final class Call {
     private AccountScope scope;
     private Timeline timeline = Timeline.NONE;
     private Invocation invocation;
-    private BooleanSupplier isDeduplicated;
     /** Null for a request that is not subject to admission. */
     private RequestAdmission admission;
     /** Null if the request cannot have statements. */
@@ -68,17 +66,9 @@ public final class Call {
     /**
      * Sets the invocation that identifies the request's retries; null if there is none. Call before the operation
      * starts.
-     *
-     * @param isDeduplicated whether the pool supports attempts. It is evaluated after the table has been looked up,
-     *     because a member that has just started may not know the pool version before that
      */
-    public void setInvocation(Invocation invocationOrNull, BooleanSupplier isDeduplicated) {
+    public void setInvocation(Invocation invocationOrNull) {
         this.invocation = invocationOrNull;
-        this.isDeduplicated = isDeduplicated;
-    }
-
-    private boolean hasAttempts() {
-        return invocation != null && isDeduplicated.getAsBoolean();
     }
 
     /**
@@ -86,7 +76,7 @@ public final class Call {
      * indistinguishable.
      */
     public Attempt attempt(ItemKey item) {
-        return hasAttempts()
+        return invocation != null
                 ? attempt(attemptName().putInt(item.table()).putBytes(item.key().array()))
                 : null;
     }
@@ -97,7 +87,7 @@ public final class Call {
      * @return null if attempts are indistinguishable
      */
     public Attempt attempt(String step) {
-        return hasAttempts() ? attempt(attemptName().putString(step)) : null;
+        return invocation != null ? attempt(attemptName().putString(step)) : null;
     }
 
     /** Makes the number of the client's attempt the fencing token of all steps that follow. */

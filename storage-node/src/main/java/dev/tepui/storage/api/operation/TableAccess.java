@@ -4,10 +4,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
-import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.migration.MigrationGate;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
@@ -31,7 +28,6 @@ public final class TableAccess {
     private static final String NO_MATCH = "The provided key element does not match the schema";
 
     private final Table table;
-    private final PoolVersion poolVersion;
     private final CapacityAdmission admission;
     private final KeyCodec codec;
     private final LocalIndexes localIndexes;
@@ -41,9 +37,8 @@ public final class TableAccess {
     private final Map<String, IndexSchema> placedIndexes = new LinkedHashMap<>();
 
     /** {@code collectionMaxBytes} is the maximum size of an item collection. */
-    public TableAccess(Table table, long collectionMaxBytes, PoolVersion poolVersion, CapacityAdmission admission) {
+    public TableAccess(Table table, long collectionMaxBytes,  CapacityAdmission admission) {
         this.table = table;
-        this.poolVersion = poolVersion;
         this.admission = admission;
         this.codec = KeyCodec.of(table);
         this.localIndexes = LocalIndexes.of(table, collectionMaxBytes);
@@ -99,14 +94,6 @@ public final class TableAccess {
     /** The information that replicas need to maintain the local secondary indexes, or null if there are none. */
     public LocalIndexes localIndexes() {
         return localIndexes;
-    }
-
-    /** The rules for items that are written now, which depend on the pool version. */
-    public ItemRules rules() {
-        if (poolVersion.supports(PoolFeature.BOUNDED_ENTRIES)) {
-            return ItemRules.BOUNDED;
-        }
-        return poolVersion.supports(PoolFeature.SERVICE_ITEM_RULES) ? ItemRules.SERVICE : ItemRules.FIRST;
     }
 
     /** The constraints that the secondary indexes place on their key attributes. */

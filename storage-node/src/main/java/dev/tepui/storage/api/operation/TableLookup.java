@@ -1,7 +1,6 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -42,7 +41,6 @@ public final class TableLookup {
 
     private final Tables tables;
     private final long collectionMaxBytes;
-    private final PoolVersion poolVersion;
     private final Function<Table, CapacityAdmission> admissions;
     private volatile Known known;
 
@@ -53,11 +51,9 @@ public final class TableLookup {
     public TableLookup(
             Tables tables,
             long collectionMaxBytes,
-            PoolVersion poolVersion,
             Function<Table, CapacityAdmission> admissions) {
         this.tables = tables;
         this.collectionMaxBytes = collectionMaxBytes;
-        this.poolVersion = poolVersion;
         this.admissions = admissions;
     }
 
@@ -243,7 +239,7 @@ public final class TableLookup {
             if (table == null || table.status() != Table.Status.ACTIVE || isOpening(table)) {
                 return null;
             }
-            access = new TableAccess(table, collectionMaxBytes, poolVersion, admissions.apply(table));
+            access = new TableAccess(table, collectionMaxBytes, admissions.apply(table));
             cached.tables().put(name, access);
         }
         return access;

@@ -1,17 +1,13 @@
 package dev.tepui.storage.api.policy;
 
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.UpgradeCheck;
-import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.PolicyText;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.wire.json.PolicyJson;
 import dev.tepui.storage.wire.shape.TableArn;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
@@ -84,10 +80,4 @@ record PolicyLookup(Tables tables) {
                 && latest.label().equals(label);
     }
 
-    /** Rejects storing a policy while any member could not read it. */
-    void checkSupported(Policy policy) {
-        int poolVersion = tables.current().poolVersion();
-        UpgradeCheck.require(PoolFeature.POLICIES, poolVersion);
-        PolicyJson.checkSupported(policy, poolVersion);
-    }
 }

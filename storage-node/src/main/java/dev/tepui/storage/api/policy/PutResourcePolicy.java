@@ -27,7 +27,6 @@ record PutResourcePolicy(PolicyLookup lookup, Provisioning provisioning, PoolTim
             // The revision is derived from the stored text, so an equivalent policy must not replace it.
             String text = found.isEquivalentTo(requested) ? found.policy() : requested;
             PolicyChange change = found.changeTo(text, call.request().string("ExpectedRevisionId"));
-            lookup.checkSupported(policy);
             boolean staysInside = call.request().isTrue("ConfirmRemoveSelfResourceAccess")
                     || !provisioning.enforcesPolicies()
                     || !RequestPolicies.locksOut(policy, call, found.table(), found.arn(), poolTime.timestampMillis());

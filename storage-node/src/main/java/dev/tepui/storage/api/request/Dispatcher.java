@@ -2,7 +2,6 @@ package dev.tepui.storage.api.request;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
-import dev.tepui.storage.api.operation.Invocation;
 import dev.tepui.storage.api.operation.RequestAdmission;
 import dev.tepui.storage.api.operation.RequestOrigin;
 import dev.tepui.storage.api.operation.TableUsageObserver;
@@ -16,7 +15,6 @@ import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +27,11 @@ public final class Dispatcher {
     private static final int SHOWN_TARGET_MAX_CHARACTERS = 128;
 
     private final Operations operations;
-    private final BooleanSupplier deduplicatesRetries;
     private final TableUsageObserver usage;
     private final Admission admission;
 
     public Dispatcher(Operations operations, TableUsageObserver usage, Admission admission) {
         this.admission = admission;
-        this.deduplicatesRetries = operations::deduplicatesRetries;
         this.usage = usage;
         this.operations = operations;
     }
@@ -48,11 +44,6 @@ public final class Dispatcher {
     /** The operation with this name, which must exist. */
     public Operations.Entry named(String operation) {
         return operations.named(operation);
-    }
-
-    /** Lets the operation deduplicate the retries of a request. {@code invocationOrNull} is from its headers. */
-    public void identify(Call call, Invocation invocationOrNull) {
-        call.setInvocation(invocationOrNull, deduplicatesRetries);
     }
 
     /** Parses a request. Throws if it violates its shape. */

@@ -7,7 +7,6 @@ import dev.tepui.storage.group.statemachine.HeldSnapshot;
 import dev.tepui.storage.model.comparison.ComparisonSchedule;
 import dev.tepui.storage.model.comparison.ComparisonState;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.PeriodicTask;
@@ -112,9 +111,6 @@ public final class ReplicaComparisons implements Worker {
     }
 
     private String missingPrerequisite() {
-        if (!pool.placements().supports(PoolFeature.REPLICA_COMPARISON)) {
-            return "Not all members have been upgraded.";
-        }
         return pool.clock().estimateMillis().isEmpty() ? "A majority of the members' clocks has not agreed yet." : null;
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.deletion;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Kept;
@@ -7,38 +8,27 @@ import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Purges the kept tables and backups whose term has ended. Runs on the catalogue's leader. */
-public final class KeptExpiry implements Worker {
+public final class KeptExpiry extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(KeptExpiry.class);
     private static final long PERIOD_MILLIS = 1_000;
 
     private final PoolMember pool;
-    private final PeriodicTask task;
 
     public KeptExpiry(PoolMember pool, Scheduler scheduler) {
+super("kept-expiry", PERIOD_MILLIS, scheduler);
         this.pool = pool;
-        task = new PeriodicTask("kept-expiry", PERIOD_MILLIS, scheduler, this::round);
+        
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private CompletionStage<Void> round() {
+    protected CompletionStage<Void> round() {
         long now = pool.leads(Replica.CATALOGUE) ? pool.clock().millisOrZero() : 0;
         CompletionStage<Void> done = CompletableFuture.completedFuture(null);
         Catalogue catalogue = pool.tables().current();

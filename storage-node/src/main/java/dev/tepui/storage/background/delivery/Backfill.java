@@ -5,8 +5,6 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.admission.Costs;
@@ -21,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** Records a group's existing items in its change log for one consumer, one page at a time. */
 record Backfill(
-        Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer, PoolVersion version) {
+        Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer) {
     private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
     private static final int ITEMS_MAX = 1_000;
 
@@ -88,9 +86,7 @@ record Backfill(
     }
 
     private CompletionStage<Boolean> record(Bytes after, List<Bytes> places, Bytes through) {
-        int maxBytes =
-                version.supports(PoolFeature.BOUNDED_ENTRIES) ? RECORDED_MAX_BYTES : Command.RecordItems.UNLIMITED;
-        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through, maxBytes);
+        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through, RECORDED_MAX_BYTES);
         return groups.write(group, record).thenAccept(Delivery::check).thenApply(recorded -> true);
     }
 }

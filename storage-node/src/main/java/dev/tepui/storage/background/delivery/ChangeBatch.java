@@ -16,10 +16,6 @@ import java.util.List;
  */
 public record ChangeBatch(
         int group, List<Change> changes, Position upTo, int failures, Leadership leadership, Position recordedAt) {
-    /** A batch for a consumer that does not depend on leadership and treats all backfill records alike. */
-    public ChangeBatch(int group, List<Change> changes, Position upTo, int failures) {
-        this(group, changes, upTo, failures, new AssumedLeadership(group, any -> true), upTo);
-    }
 
     /** Returns the changes without the backfill records that follow this consumer's own, which are for other ones. */
     List<Change> withoutLaterBackfill() {

@@ -52,10 +52,9 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
 
     @Override
     public CompletionStage<Boolean> take(Table table) {
-        return CompletableFuture.allOf(table.consumers().sinks().all().stream()
+        return Stages.all(table.consumers().sinks().all().stream()
                         .filter(sink -> !sink.isWanted())
-                        .map(sink -> new BacklogCount(this, table, sink).run())
-                        .toArray(CompletableFuture[]::new))
+                        .map(sink -> new BacklogCount(this, table, sink).run()))
                 .thenCompose(counted -> new ConsumerPropagationStep(groups).take(table));
     }
 
@@ -67,9 +66,8 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
         }
 
         CompletableFuture<Void> run() {
-            return CompletableFuture.allOf(IntStream.range(0, step.groups.count())
-                    .mapToObj(group -> countIn(group).toCompletableFuture())
-                    .toArray(CompletableFuture[]::new));
+            return Stages.all(IntStream.range(0, step.groups.count())
+                    .mapToObj(group -> countIn(group)));
         }
 
         /** An unavailable group must not keep the others from releasing their changes. */

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayDeque;
@@ -99,14 +98,14 @@ final class Delivery {
 
     /** Creates a delivery that starts at the position stored in the group. It is idle until {@link #wake}. */
     Delivery(
-            DeliveryScheduler.Parts parts, Table table, Leadership term, ChangeConsumer consumer, PoolVersion version) {
+            DeliveryScheduler.Parts parts, Table table, Leadership term, ChangeConsumer consumer) {
         this.parts = parts;
         this.table = table;
         this.term = term;
         this.group = term.group();
         this.consumer = consumer;
         this.failures = new DeliveryFailures(parts, table, group, consumer);
-        this.backfill = new Backfill(parts.groups(), parts.runner().budget(), table, group, consumer, version);
+        this.backfill = new Backfill(parts.groups(), parts.runner().budget(), table, group, consumer);
         this.window = new BatchingWindow(consumer);
     }
 

@@ -50,11 +50,6 @@ public final class DeliveryScheduler implements Worker {
             Function<Table, List<ChangeConsumer>> consumersOf,
             IntPredicate leads,
             IntFunction<Leadership> terms) {
-        /** A scope for groups without Raft terms. */
-        public Scope(
-                Supplier<Catalogue> catalogue, Function<Table, List<ChangeConsumer>> consumersOf, IntPredicate leads) {
-            this(catalogue, consumersOf, leads, group -> new AssumedLeadership(group, leads));
-        }
     }
 
     private record TableGroup(int table, int group) {}
@@ -175,7 +170,7 @@ public final class DeliveryScheduler implements Worker {
     private Delivery begin(Table table, Leadership term, ChangeConsumer consumer) {
         parts.observer().begun(table.name(), consumer);
         return new Delivery(
-                parts, table, term, consumer, () -> scope.catalogue().get().poolVersion());
+                parts, table, term, consumer);
     }
 
     private void replace(Map<TableGroup, List<Delivery>> after) {

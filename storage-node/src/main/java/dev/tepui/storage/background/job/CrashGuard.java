@@ -5,7 +5,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.task.PeriodicTask;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,9 +78,7 @@ public final class CrashGuard {
             return CompletableFuture.completedFuture(null);
         }
         AttemptJournal.Entry crash = crashes.getFirst();
-        CompletionStage<?> reported = !catalogue.supports(PoolFeature.CRASH_COUNTS)
-                ? CompletableFuture.completedFuture(null)
-                : parts.groups()
+        CompletionStage<?> reported =  parts.groups()
                         .write(Replica.CATALOGUE, new Command.NoteCrash(crash.job(), crash.attempt()))
                         .thenCompose(this::failIfLooping);
         return reported.thenRun(() -> {

@@ -51,15 +51,6 @@ public final class JobScheduler implements Worker {
             PoolTime poolTime,
             BackgroundRunner runner,
             BooleanSupplier needsSplit) {
-        /** The dependencies in a pool whose groups are never split. */
-        public Parts(
-                Groups groups,
-                Supplier<Catalogue> catalogue,
-                IntPredicate leads,
-                PoolTime poolTime,
-                BackgroundRunner runner) {
-            this(groups, catalogue, leads, poolTime, runner, () -> false);
-        }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);

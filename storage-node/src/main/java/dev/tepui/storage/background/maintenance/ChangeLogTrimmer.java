@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
@@ -10,9 +11,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -24,7 +23,7 @@ import java.util.stream.IntStream;
  * consumers and are past the retention period of any stream. Trimming is idempotent, so leaders of different terms may
  * run it concurrently.
  */
-public final class ChangeLogTrimmer implements Worker {
+public final class ChangeLogTrimmer extends PeriodicWorker.Polling {
     private static final int PAGE_CHANGES = 1_000;
     private static final int PAGE_BYTES = 1 << 20;
 
@@ -40,7 +39,6 @@ public final class ChangeLogTrimmer implements Worker {
     private final Supplier<Catalogue> catalogue;
     private final IntPredicate leads;
     private final Retention retention;
-    private final PeriodicTask task;
 
     /** @param leads whether this node leads a group */
     public ChangeLogTrimmer(
@@ -49,25 +47,16 @@ public final class ChangeLogTrimmer implements Worker {
             IntPredicate leads,
             Scheduler scheduler,
             Retention retention) {
+super("change-log-trimming", retention.periodMillis(), scheduler);
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
         this.retention = retention;
-        this.task = PeriodicTask.of("change-log-trimming", retention.periodMillis(), scheduler, this::round)
-                .withLongRuns();
+        task.withLongRuns();
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private void round() {
+    protected void poll() {
         IntStream.range(0, groups.count())
                 .filter(leads)
                 .forEach(group -> task.fork("group=" + group, () -> trim(group)));

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
@@ -11,15 +12,12 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Expiry;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ExpiryState;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.admission.Costs;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.placement.Groups;
-import dev.tepui.storage.task.PeriodicTask;
-import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +35,7 @@ import java.util.function.Supplier;
  * never blocked. A write between the page and the command is indexed correctly, because the group maintains its index
  * itself as soon as it knows the TTL setting.
  */
-public final class ExpiryIndexer implements Worker {
+public final class ExpiryIndexer extends PeriodicWorker {
     /**
      * At most ten pages per second and group: on the order of ten thousand items per second in total, which clients
      * hardly notice.
@@ -53,7 +51,6 @@ public final class ExpiryIndexer implements Worker {
     private final Supplier<Catalogue> catalogue;
     private final Supplier<List<Table>> expiring;
     private final IntPredicate leads;
-    private final PeriodicTask task;
 
     /** The backfills that are known to be complete and need no further check. */
     private final Set<Backfill> complete = ConcurrentHashMap.newKeySet();
@@ -72,26 +69,18 @@ public final class ExpiryIndexer implements Worker {
      * @param leads whether this node leads a group
      */
     public ExpiryIndexer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, BackgroundRunner runner) {
+super("ttl-indexing", PERIOD_MILLIS, runner);
         this.groups = groups;
         this.budget = runner.budget();
         this.catalogue = catalogue;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.leads = leads;
-        this.task = new PeriodicTask("ttl-indexing", PERIOD_MILLIS, runner, this::round);
-    }
-
-    @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
+        
     }
 
     /** Processes one page of each incomplete table and group. */
-    private CompletionStage<Void> round() {
+    @Override
+    protected CompletionStage<Void> round() {
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
         GroupLayout layout = groups.layout();
         List<Table> tables = expiring.get().stream()
@@ -155,10 +144,8 @@ public final class ExpiryIndexer implements Worker {
                     .filter(item -> Expiry.seconds(ItemCodec.number(item.array(), state.attribute())) != Expiry.NEVER)
                     .map(codec::positionOf)
                     .toList();
-            // Earlier versions do not support this field, and do not split groups.
-            Bytes after = catalogue.get().supports(PoolFeature.SPLITS) ? through : null;
             Command index =
-                    new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), after);
+                    new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), through);
             long cost = Costs.ofWrite(page.items().size(), page.scannedBytes());
             return groups.write(group, index).thenCompose(indexed -> budget.spend(Work.EXPIRY, cost));
         });

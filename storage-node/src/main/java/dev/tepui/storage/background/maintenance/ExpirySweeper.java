@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
@@ -14,9 +15,7 @@ import dev.tepui.storage.pool.request.admission.Costs;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.TokenBucket;
-import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +37,7 @@ import java.util.stream.IntStream;
  * command is applied. Leaders of different terms may therefore sweep concurrently, and an item whose expiry was just
  * extended is kept.
  */
-public final class ExpirySweeper implements Worker {
+public final class ExpirySweeper extends PeriodicWorker.Polling {
     private static final long PERIOD_MILLIS = 1_000;
 
     /** With more tables than this, one without expired items is searched less often than every second. */
@@ -95,7 +94,6 @@ public final class ExpirySweeper implements Worker {
     private final BackgroundRunner runner;
     private final long collectionMaxBytes;
     private final ObjIntConsumer<String> deleted;
-    private final PeriodicTask task;
     private final TokenBucket budget;
     private final Supplier<List<Table>> expiring;
 
@@ -116,6 +114,7 @@ public final class ExpirySweeper implements Worker {
             BackgroundRunner runner,
             long collectionMaxBytes,
             ObjIntConsumer<String> deleted) {
+super("ttl-deletion", PERIOD_MILLIS, runner);
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
@@ -125,17 +124,7 @@ public final class ExpirySweeper implements Worker {
         this.deleted = deleted;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.budget = TokenBucket.empty(PERIOD_MILLIS, runner.nowMillis());
-        this.task = PeriodicTask.of("ttl-deletion", PERIOD_MILLIS, runner, this::round);
-    }
-
-    @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
+        
     }
 
     /** Returns how long ago the oldest undeleted item expired, in the groups that this node leads. */
@@ -144,7 +133,8 @@ public final class ExpirySweeper implements Worker {
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */
-    private void round() {
+    @Override
+    protected void poll() {
         Catalogue catalogue = this.catalogue.get();
         OptionalLong now = poolTime.millis();
         List<Table> tables = new ArrayList<>(expiring.get().stream()

@@ -1,14 +1,13 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.pool.request.placement.Groups;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
  * is much busier than the others ({@link RebalancePlanner}). In a new catalogue, it first records the initial
  * placement.
  */
-public final class GroupRebalancer implements Worker {
+public final class GroupRebalancer extends PeriodicWorker {
     private static final long PERIOD_MILLIS = 500;
 
     /** A move copies a group in every zone; this limit keeps the impact on clients low. */
@@ -29,7 +28,6 @@ public final class GroupRebalancer implements Worker {
     private final Supplier<Placement> placement;
     private final Supplier<GroupLoads> loads;
     private final IntPredicate leads;
-    private final PeriodicTask task;
 
     /**
      * @param placement this node's view of the placement; the configured one until a placement has been recorded
@@ -42,24 +40,16 @@ public final class GroupRebalancer implements Worker {
             Supplier<GroupLoads> loads,
             IntPredicate leads,
             Scheduler scheduler) {
+super("group-balancing", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placement = placement;
         this.loads = loads;
         this.leads = leads;
-        this.task = new PeriodicTask("group-balancing", PERIOD_MILLIS, scheduler, this::round);
+        
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private CompletionStage<Void> round() {
+    protected CompletionStage<Void> round() {
         if (!leads.test(Replica.CATALOGUE)) {
             return CompletableFuture.completedFuture(null);
         }

@@ -1,15 +1,13 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Checks once a minute whether a group that this node leads is overloaded or too large, and if so plans its split in
  * the catalogue ({@link SplitPolicy}). {@link SplitCoordinator} performs the split.
  */
-public final class HotGroupDetector implements Worker {
+public final class HotGroupDetector extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(HotGroupDetector.class);
     private static final long PERIOD_MILLIS = 60_000;
 
@@ -40,7 +38,6 @@ public final class HotGroupDetector implements Worker {
     private final LongSupplier reserveBytes;
     private final int cpus;
     private final Scheduler scheduler;
-    private final PeriodicTask task;
 
     // The values of the last round; rounds never overlap.
     private Map<Integer, Long> applyingNanos = Map.of();
@@ -61,6 +58,7 @@ public final class HotGroupDetector implements Worker {
             LongSupplier reserveBytes,
             int cpus,
             Scheduler scheduler) {
+super("hot-group-detection", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placements = placements;
         this.replicas = replicas;
@@ -69,20 +67,11 @@ public final class HotGroupDetector implements Worker {
         this.reserveBytes = reserveBytes;
         this.cpus = cpus;
         this.scheduler = scheduler;
-        this.task = new PeriodicTask("hot-group-detection", PERIOD_MILLIS, scheduler, this::round);
+        
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private CompletionStage<Void> round() {
+    protected CompletionStage<Void> round() {
         long now = scheduler.nowMillis();
         double passedNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(1, now - polledAtMillis));
         Map<Integer, Long> before = applyingNanos;
@@ -106,7 +95,7 @@ public final class HotGroupDetector implements Worker {
 
     private Optional<PlannedSplit> splitIfNeeded(int group, double busy) {
         Placement placement = placements.get();
-        if (group >= placement.layout().count() || !placements.supports(PoolFeature.SPLITS)) {
+        if (group >= placement.layout().count() ) {
             return Optional.empty();
         }
         GroupLoad load = new GroupLoad(busy, writtenHashes.apply(group));

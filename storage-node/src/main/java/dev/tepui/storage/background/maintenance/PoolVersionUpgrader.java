@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -10,9 +11,7 @@ import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -26,16 +25,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Raises the pool version, on the catalogue's leader, once every member has just reported that it supports a newer one.
- * Members that do not understand the query support only the first version, and the same is assumed of members that do
- * not respond. No queries are sent while the pool has the newest version that this binary supports.
+ * A member that does not respond counts as one of the previous release, so it prevents only the newest version. No
+ * queries are sent while the pool has the newest version that this binary supports.
  *
  * <p>A member that is downgraded between its response and the version change stops its catalogue replica, and starts
  * only with a binary that supports the version. The same applies to every member that is downgraded later.
  */
-public final class PoolVersionUpgrader implements Worker {
+public final class PoolVersionUpgrader extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(PoolVersionUpgrader.class);
 
     private static final long PERIOD_MILLIS = 500;
+
+    /** A new pool serves nothing until its version is raised. */
+    private static final long STARTUP_PERIOD_MILLIS = 50;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Groups groups;
@@ -43,7 +46,6 @@ public final class PoolVersionUpgrader implements Worker {
     private final IntPredicate leads;
     private final Member self;
     private final Messenger messenger;
-    private final PeriodicTask task;
     private volatile List<String> keptBackBy = List.of();
 
     /** @param leads whether this node leads a group */
@@ -54,22 +56,13 @@ public final class PoolVersionUpgrader implements Worker {
             Member self,
             Messenger messenger,
             Scheduler scheduler) {
+super("pool-version-upgrade", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placements = placements;
         this.leads = leads;
         this.self = self;
         this.messenger = messenger;
-        this.task = new PeriodicTask("pool-version-upgrade", PERIOD_MILLIS, scheduler, this::round);
-    }
-
-    @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
+        task.withDelay(() -> placements.supportedVersion().isDone() ? PERIOD_MILLIS : STARTUP_PERIOD_MILLIS);
     }
 
     /** Returns the pool's version state as this node sees it. */
@@ -88,7 +81,8 @@ public final class PoolVersionUpgrader implements Worker {
                 ByteBuffer.allocate(Integer.BYTES).putInt(PoolVersion.NEWEST).array());
     }
 
-    private CompletionStage<Void> round() {
+    @Override
+    protected CompletionStage<Void> round() {
         if (!leads.test(Replica.CATALOGUE) || placements.poolVersion() >= PoolVersion.NEWEST) {
             keptBackBy = List.of();
             return CompletableFuture.completedFuture(null);
@@ -113,7 +107,7 @@ public final class PoolVersionUpgrader implements Worker {
         return messenger
                 .send(member.address(), MessageKind.NEWEST_VERSION.withoutBody(), TIMEOUT)
                 .thenApply(response -> ByteBuffer.wrap(response).getInt())
-                .exceptionally(silentOrOfTheFirstVersion -> PoolVersion.FIRST);
+                .exceptionally(silent -> PoolVersion.PREVIOUS);
     }
 
     private CompletionStage<Void> raise(Map<String, Integer> known) {

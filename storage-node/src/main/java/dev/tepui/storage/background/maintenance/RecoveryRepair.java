@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
@@ -10,9 +11,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.task.OperationalException;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,33 +23,22 @@ import org.slf4j.LoggerFactory;
  * Makes the catalogue and the groups agree again after a forced recovery, on the catalogue's leader. It keeps no state,
  * so a new leader starts over. {@link RepairPlan} decides the steps.
  */
-public final class RecoveryRepair implements Worker {
+public final class RecoveryRepair extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryRepair.class);
     private static final long PERIOD_MILLIS = 500;
     private static final CompletionStage<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final PoolMember pool;
-    private final PeriodicTask task;
 
     /** Creates the task; {@link #start} schedules it. */
     public RecoveryRepair(PoolMember pool, Scheduler scheduler) {
+super("recovery-repair", PERIOD_MILLIS, scheduler);
         this.pool = pool;
-        this.task = new PeriodicTask("recovery-repair", PERIOD_MILLIS, scheduler, this::run).withLongRuns();
+        task.withLongRuns();
     }
 
-    /** Schedules the task. */
     @Override
-    public void start() {
-        task.start();
-    }
-
-    /** Begins no further run. */
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private CompletionStage<Void> run() {
+    protected CompletionStage<Void> round() {
         if (pool.recovery().isComplete() || pool.recovery().isolation().isPresent() || !pool.leads(Replica.CATALOGUE)) {
             return DONE;
         }

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.pool.GroupLayout.Split;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.task.OperationalException;
@@ -107,9 +106,6 @@ public final class SplitCoordinator implements Worker {
                     .map(leader -> performSplit(leader, planned, placement.plannedChild()))
                     .orElseGet(SplitCoordinator::nothing);
         }
-        if (!placements.supports(PoolFeature.SPLITS)) {
-            return nothing();
-        }
         return SplitPolicy.forCells(placement, loads.get())
                 .filter(wanted -> leader(wanted.group())
                         .filter(Replica::isLeaderWithAllVoters)
@@ -142,9 +138,7 @@ public final class SplitCoordinator implements Worker {
     }
 
     private CompletionStage<Void> performSplit(Replica leader, PlannedSplit planned, int child) {
-        CompletionStage<Void> prepared = placements.supports(PoolFeature.PREPARED_SPLITS)
-                ? prepare(planned, child, scheduler.nowMillis() + PREPARATION_MILLIS)
-                : nothing();
+        CompletionStage<Void> prepared = prepare(planned, child, scheduler.nowMillis() + PREPARATION_MILLIS);
         return prepared.thenCompose(done -> split(leader, planned, child, 0)).thenCompose(at -> {
             Split split = new Split(planned.group(), child, planned.firstHash(), at.index(), at.atMillis());
             return awaitNewGroup(child, 0).thenCompose(responses -> finish(split));

@@ -3,8 +3,6 @@ package dev.tepui.storage.background.maintenance;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.PeriodicTask;
@@ -31,7 +29,6 @@ public final class TimeMarker implements Worker {
     private final Groups groups;
     private final IntPredicate leads;
     private final PoolTime poolTime;
-    private final PoolVersion poolVersion;
     private final PeriodicTask task;
     private final CatalogueView<Boolean> hasArchives;
 
@@ -46,12 +43,10 @@ public final class TimeMarker implements Worker {
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
             PoolTime poolTime,
-            PoolVersion poolVersion,
             Scheduler scheduler) {
         this.groups = groups;
         this.leads = leads;
         this.poolTime = poolTime;
-        this.poolVersion = poolVersion;
         this.hasArchives = new CatalogueView<>(
                 catalogue,
                 known -> known.allTables().stream()
@@ -84,7 +79,7 @@ public final class TimeMarker implements Worker {
 
     private boolean refreshAndCheckEnabled() {
         archiving = hasArchives.get();
-        return archiving && poolVersion.supports(PoolFeature.BACKUPS);
+        return archiving ;
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */

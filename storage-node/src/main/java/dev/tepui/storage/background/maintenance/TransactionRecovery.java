@@ -1,19 +1,18 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.transaction.DecisionBroadcaster;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * participants again. Candidates are read from a replica and may be stale, and leaders of different terms may run
  * concurrently; both are safe, because querying a finished transaction changes nothing.
  */
-public final class TransactionRecovery implements Worker {
+public final class TransactionRecovery extends PeriodicWorker.Polling {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRecovery.class);
     private static final long PERIOD_MILLIS = 500;
 
@@ -48,7 +47,6 @@ public final class TransactionRecovery implements Worker {
     private final DecisionBroadcaster finishing;
     private final IntPredicate leads;
     private final Scheduler scheduler;
-    private final PeriodicTask task;
 
     /** When unfinished transactions were first seen. */
     private final Map<GroupTransaction, Long> firstSeenMillis = new ConcurrentHashMap<>();
@@ -61,21 +59,12 @@ public final class TransactionRecovery implements Worker {
      * @param leads whether this node leads a group
      */
     public TransactionRecovery(Groups groups, IntPredicate leads, Scheduler scheduler) {
+super("transaction-recovery", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.finishing = new DecisionBroadcaster(groups, scheduler);
         this.leads = leads;
         this.scheduler = scheduler;
-        this.task = PeriodicTask.of("transaction-recovery", PERIOD_MILLIS, scheduler, this::round);
-    }
-
-    @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
+        
     }
 
     /** Returns the number of transaction parts that this node has recovered since it started. */
@@ -94,7 +83,8 @@ public final class TransactionRecovery implements Worker {
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */
-    private void round() {
+    @Override
+    protected void poll() {
         Set<Integer> led =
                 IntStream.range(0, groups.count()).filter(leads).boxed().collect(Collectors.toSet());
         firstSeenMillis.keySet().removeIf(place -> !led.contains(place.group()));
@@ -112,9 +102,7 @@ public final class TransactionRecovery implements Worker {
                     Stream<CompletionStage<Void>> commitments = found.committed().stream()
                             .filter(commitment -> isDue(group, commitment.transaction()))
                             .map(commitment -> complete(group, commitment));
-                    return CompletableFuture.allOf(Stream.concat(parts, commitments)
-                            .map(CompletionStage::toCompletableFuture)
-                            .toArray(CompletableFuture[]::new));
+                    return Stages.all(Stream.concat(parts, commitments));
                 });
     }
 

@@ -41,11 +41,6 @@ public final class BackgroundRunner implements Scheduler, AutoCloseable {
         this.budget = budget;
     }
 
-    /** Creates a runner for a process without clients, whose budget is therefore unlimited. */
-    public BackgroundRunner(Scheduler scheduler) {
-        this(scheduler, new BackgroundBudget(scheduler, 1));
-    }
-
     /** The budget from which all steps are paid. */
     public BackgroundBudget budget() {
         return budget;

@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.backup;
 
+import java.util.concurrent.CompletionStage;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -21,7 +23,6 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.member.message.MessageKind;
-import dev.tepui.storage.task.PeriodicTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -52,7 +53,7 @@ public final class BackupFeature {
     public static void register(
             Core core, Limits limits, Store store, ScratchSpace.Factory scratch, ObjectStoreProbe probe) {
         PoolMember pool = core.pool();
-        Backups backups = pool.backups(core.objectStores().ofPool() != null);
+        Backups backups = core.backups();
         Operations.Environment api = core.operations().environment();
         core.operations().add(BackupOperations.of(pool.tables(), backups, api.provisioning(), api.encryption()));
 
@@ -67,7 +68,7 @@ public final class BackupFeature {
                         new RestoreJob(
                                 pool.groups(), core.runner(), pool.tables()::current, core.objectStores(), scratch));
         if (backups.hasObjectStore()) {
-            core.work().onStart(() -> startStoreCheck(core.runner(), probe));
+            core.work().add(new StoreCheck(core.runner(), probe));
         }
 
         AdminPort admin = core.admin();
@@ -118,15 +119,27 @@ public final class BackupFeature {
                 core.operations().environment().regions().link());
     }
 
-    private static void startStoreCheck(BackgroundRunner runner, ObjectStoreProbe probe) {
-        Executor lane = runner.lane("object-store-check", 1);
-        new PeriodicTask(
-                        "object-store-check",
-                        ObjectStoreProbe.PERIOD_MILLIS,
-                        runner,
-                        () -> CompletableFuture.runAsync(probe::poll, lane))
-                .withDelay(probe::delayMillis)
-                .startAfter(FIRST_STORE_CHECK_MILLIS);
+    /** Checks periodically that the object store can be written and read. */
+    private static final class StoreCheck extends PeriodicWorker {
+        private final ObjectStoreProbe probe;
+        private final Executor lane;
+
+        StoreCheck(BackgroundRunner runner, ObjectStoreProbe probe) {
+            super("object-store-check", ObjectStoreProbe.PERIOD_MILLIS, runner);
+            this.probe = probe;
+            lane = runner.lane("object-store-check", 1);
+            task.withDelay(probe::delayMillis);
+        }
+
+        @Override
+        public void start() {
+            task.startAfter(FIRST_STORE_CHECK_MILLIS);
+        }
+
+        @Override
+        protected CompletionStage<Void> round() {
+            return CompletableFuture.runAsync(probe::poll, lane);
+        }
     }
 
     /**

@@ -24,7 +24,7 @@ public final class ImportExportFeature {
     public static void register(Core core, ScratchSpace.Factory scratch) {
         PoolMember pool = core.pool();
         Operations operations = core.operations();
-        Backups backups = pool.backups(core.objectStores().ofPool() != null);
+        Backups backups = core.backups();
         operations.add(ImportExportOperations.of(
                 operations.model(),
                 pool.tables(),
@@ -33,10 +33,10 @@ public final class ImportExportFeature {
         operations.add(BulkOperations.of(operations.model(), pool.tables(), backups, core.region()));
 
         ImportExportContext jobs = new ImportExportContext(
-                operations::model,
+                operations.model(),
                 core.provisioning(),
                 core.region(),
-                new BulkPutAuthorizer(core.api().server().access(), operations::model));
+                new BulkPutAuthorizer(core.api().server().access(), operations.model()));
         jobs.works(pool, core.runner(), core.objectStores(), scratch).forEach(core.work()::addJob);
         long collectionMaxBytes = operations.environment().collectionMaxBytes();
         core.work().addJob(BulkPut.class, jobs.bulkPuts(pool, core.runner(), core.objectStores(), collectionMaxBytes));

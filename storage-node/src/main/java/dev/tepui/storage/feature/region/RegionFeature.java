@@ -52,7 +52,7 @@ public final class RegionFeature {
                                 core.region(),
                                 link,
                                 core.provisioning(),
-                                () -> definitions,
+                                definitions,
                                 metrics,
                                 compareMillis,
                                 awayMillis)));

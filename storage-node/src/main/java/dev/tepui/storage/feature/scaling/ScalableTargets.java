@@ -6,8 +6,6 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.pool.control.catalogue.Tables;
@@ -20,7 +18,7 @@ import java.util.concurrent.CompletionStage;
  * Updates the pool's autoscaling targets with optimistic concurrency. Non-blocking; stages fail like those of
  * {@link Groups}.
  */
-public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVersion) {
+public record ScalableTargets(Tables tables, Groups groups) {
     /** The autoscaler itself changes a target at most every few seconds. */
     private static final int TRIES = 10;
 
@@ -36,13 +34,6 @@ public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVers
         ScalableTarget apply(Catalogue catalogue, ScalableTarget before);
     }
 
-    /** Returns a human-readable reason why targets cannot be changed now, or null if they can. */
-    public String unavailableReason() {
-        return poolVersion.supports(PoolFeature.TABLE_AUTOSCALING)
-                ? null
-                : PoolFeature.TABLE_AUTOSCALING.rejection() + ". Please retry later";
-    }
-
     /** Changes the target of a dimension. Completes with the new target, or with null if it was removed. */
     public CompletionStage<ScalableTarget> change(ScalableDimension of, Change change) {
         return change(of, change, null);
@@ -50,9 +41,7 @@ public record ScalableTargets(Tables tables, Groups groups, PoolVersion poolVers
 
     /** Changes a target for a client's attempt, which has no effect once its retry has started. */
     public CompletionStage<ScalableTarget> change(ScalableDimension of, Change change, Fence fenceOrNull) {
-        return unavailableReason() == null
-                ? change(of, change, fenceOrNull, TRIES)
-                : CompletableFuture.failedFuture(new Groups.UnavailableException(unavailableReason()));
+        return change(of, change, fenceOrNull, TRIES);
     }
 
     private CompletionStage<ScalableTarget> change(ScalableDimension of, Change change, Fence fenceOrNull, int tries) {

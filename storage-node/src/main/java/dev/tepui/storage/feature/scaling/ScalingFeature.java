@@ -7,7 +7,6 @@ import dev.tepui.storage.admin.ScalingJson;
 import dev.tepui.storage.feature.Core;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
@@ -31,7 +30,7 @@ public final class ScalingFeature {
     public static void register(Core core) {
         PoolMember pool = core.pool();
         Supplier<UUID> ids = core.runner().machine()::uuid;
-        ScalableTargets targets = new ScalableTargets(pool.tables(), pool.router(), pool.placements()::poolVersion);
+        ScalableTargets targets = new ScalableTargets(pool.tables(), pool.router());
         Provisioning provisioning = core.operations().environment().provisioning();
         core.operations().add(ScalingOperations.of(targets, provisioning, core.region(), pool.clock(), ids));
         core.work()
@@ -49,14 +48,12 @@ public final class ScalingFeature {
     /** The section of a table's state. */
     public static CompletionStage<?> describe(
             FeatureStates states, Table table, Catalogue catalogue, OptionalLong now) {
-        if (catalogue.supports(PoolFeature.TABLE_AUTOSCALING)) {
             List<ScalableTarget> targets = catalogue.scalingOf(table);
             states.autoscaling = AdminJson.tree(out -> ScalingJson.write(out, targets));
             states.scaledUnits = targets.stream()
                     .map(target -> new TableState.ScaledUnits(
                             target.of().index(), target.of().units().name()))
                     .toList();
-        }
-        return CompletableFuture.completedFuture(null);
+return CompletableFuture.completedFuture(null);
     }
 }

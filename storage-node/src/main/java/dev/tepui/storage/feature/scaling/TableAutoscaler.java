@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.scaling;
 
+import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.scaling.DueAction;
@@ -15,9 +17,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.capacity.Consumption;
 import dev.tepui.storage.pool.request.placement.PoolTime;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * {@link ScalingDecision} within bounds that scheduled actions can change. Its actions are recorded only in the
  * scalable target, so a new leader can resume after a failover.
  */
-public final class TableAutoscaler implements Worker {
+public final class TableAutoscaler extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(TableAutoscaler.class);
     private static final long PERIOD_MILLIS = 10_000;
     private static final double MINUTE_SECONDS = 60;
@@ -58,7 +58,6 @@ public final class TableAutoscaler implements Worker {
     private final BooleanSupplier leads;
     private final PoolTime poolTime;
     private final Supplier<UUID> ids;
-    private final PeriodicTask task;
 
     /**
      * Caches the due times of targets with scheduled actions, because evaluating schedules is slow. Accessed only by
@@ -85,27 +84,19 @@ public final class TableAutoscaler implements Worker {
             PoolTime poolTime,
             Supplier<UUID> ids,
             Scheduler scheduler) {
+super("table-autoscaling", PERIOD_MILLIS, scheduler);
         this.tables = tables;
         this.targets = targets;
         this.consumption = consumption;
         this.leads = leads;
         this.poolTime = poolTime;
         this.ids = ids;
-        this.task = new PeriodicTask("table-autoscaling", PERIOD_MILLIS, scheduler, this::round);
+        
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
-    }
-
-    private CompletionStage<Void> round() {
-        if (!leads.getAsBoolean() || targets.unavailableReason() != null) {
+    protected CompletionStage<Void> round() {
+        if (!leads.getAsBoolean() ) {
             due.clear();
             provisioned.clear();
             return CompletableFuture.completedFuture(null);
@@ -116,11 +107,10 @@ public final class TableAutoscaler implements Worker {
                 .removeIf(known -> catalogue.scaling().get(known.target().of().text()) != known.target());
         provisioned.keySet().removeIf(of -> !catalogue.scaling().containsKey(of.text()));
         // A failing target does not block the others.
-        return CompletableFuture.allOf(catalogue.scaling().values().stream()
+        return Stages.all(catalogue.scaling().values().stream()
                 .map(target -> CompletableFuture.completedFuture(target)
                         .thenCompose(each -> isDue(each, now) ? applyScheduledActions(each, now) : done(each))
-                        .thenCompose(each -> each == null ? done(null) : scale(each, catalogue, now)))
-                .toArray(CompletableFuture[]::new));
+                        .thenCompose(each -> each == null ? done(null) : scale(each, catalogue, now))));
     }
 
     private static <T> CompletionStage<T> done(T value) {

@@ -42,9 +42,6 @@ record Targets(ScalableTargets stored, PoolTime poolTime, Supplier<UUID> ids) {
 
     /** Changes the target of a dimension, which need not exist yet. */
     CompletionStage<ScalableTarget> change(Call call, ScalableDimension of, ScalableTargets.Change change) {
-        if (stored.unavailableReason() != null) {
-            throw ApiError.validation(stored.unavailableReason());
-        }
         return stored.change(
                 of,
                 (catalogue, before) -> {

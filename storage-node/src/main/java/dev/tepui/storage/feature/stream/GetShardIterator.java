@@ -2,12 +2,10 @@ package dev.tepui.storage.feature.stream;
 
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
-import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.api.stream.ShardIterator;
 import dev.tepui.storage.api.stream.StreamArn;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Position;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.SequenceNumber;
@@ -118,9 +116,6 @@ public final class GetShardIterator implements Operation {
         if (millis > poolTime.timestampMillis()) {
             throw ApiError.invalidParameter("Timestamp must not be in the future");
         }
-        // Members of earlier releases cannot read an iterator with an unfinished search.
-        UpgradeCheck.require(
-                PoolFeature.TIMESTAMP_ITERATORS, streams.tables().current().poolVersion());
         return millis;
     }
 

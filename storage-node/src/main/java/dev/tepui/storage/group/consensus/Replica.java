@@ -35,9 +35,6 @@ public interface Replica {
      * @param quorumWaitNanos the time in which the entry has waited only for other members
      */
     record Applied(long index, byte[] reply, long quorumWaitNanos) implements Outcome {
-        public Applied(long index, byte[] reply) {
-            this(index, reply, 0);
-        }
     }
 
     /** Certainly not in the log and never will be by this attempt; {@code reason} is for logs. */

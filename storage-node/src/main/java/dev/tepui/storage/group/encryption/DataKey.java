@@ -1,12 +1,12 @@
 package dev.tepui.storage.group.encryption;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -48,7 +48,7 @@ public final class DataKey {
     private final byte[] secret;
     private final byte[] start = random(START_BYTES);
     private final SecretKeySpec current;
-    private final Map<ByteBuffer, SecretKeySpec> earlier = new ConcurrentHashMap<>();
+    private final Cache<ByteBuffer, SecretKeySpec> earlier = Caffeine.newBuilder().maximumSize(EARLIER_MAX).executor(Runnable::run).build();
     private final AtomicLong numbers = new AtomicLong();
 
     DataKey(String name, byte[] secret) {
@@ -126,18 +126,8 @@ public final class DataKey {
         if (Arrays.equals(sealed, 1, 1 + START_BYTES, start, 0, START_BYTES)) {
             return current;
         }
-        ByteBuffer other = ByteBuffer.wrap(sealed, 1, START_BYTES);
-        SecretKeySpec known = earlier.get(other);
-        if (known != null) {
-            return known;
-        }
-        byte[] kept = Arrays.copyOfRange(sealed, 1, 1 + START_BYTES);
-        SecretKeySpec derived = Aes.key(secret, kept);
-        if (earlier.size() >= EARLIER_MAX) {
-            earlier.clear();
-        }
-        earlier.put(ByteBuffer.wrap(kept), derived);
-        return derived;
+        ByteBuffer other = ByteBuffer.wrap(Arrays.copyOfRange(sealed, 1, 1 + START_BYTES));
+return earlier.get(other, bytes -> Aes.key(secret, bytes.array()));
     }
 
     private static byte[] nonce(byte[] sealed) {

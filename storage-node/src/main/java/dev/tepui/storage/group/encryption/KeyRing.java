@@ -67,7 +67,6 @@ public final class KeyRing {
     private volatile PoolKeys known;
 
     private volatile BooleanSupplier othersCanRead = () -> true;
-    private volatile boolean active;
     private volatile String problem;
 
     private KeyRing(KeyFiles files, Path source, KeyService service, PoolKeys poolKeys) {
@@ -98,7 +97,6 @@ public final class KeyRing {
         PoolKeys given = source == null ? new PoolKeys(List.of()) : PoolKeys.read(source, opened);
         KeyRing ring = new KeyRing(files, source, opened, given);
         found.forEach(ring::load);
-        ring.active = !found.isEmpty();
         ring.rewrapAll();
         return Optional.of(ring);
     }
@@ -117,9 +115,7 @@ public final class KeyRing {
      * exits.
      */
     public static KeyRing ofThisProcess() {
-        KeyRing ring = new KeyRing(null, null, null, new PoolKeys(List.of()));
-        ring.active = true;
-        return ring;
+        return new KeyRing(null, null, null, new PoolKeys(List.of()));
     }
 
     private void load(String file, byte[] content) {
@@ -142,16 +138,6 @@ public final class KeyRing {
 
     private static String wanted(byte[] content) {
         return WrappedKey.decode(content).requiredKeys();
-    }
-
-    /** Returns whether new values must be encrypted. */
-    public boolean isActive() {
-        return active;
-    }
-
-    /** Enables encryption of new values, once the pool version allows it. */
-    public void activate() {
-        active = true;
     }
 
     /** Returns the key for writing, and creates it if necessary. */

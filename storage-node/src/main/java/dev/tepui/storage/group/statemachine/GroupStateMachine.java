@@ -1,5 +1,8 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.group.store.PrefetchedItems;
+import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
+import dev.tepui.storage.group.statemachine.retry.RequestFilter;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
@@ -494,5 +497,41 @@ public final class GroupStateMachine implements StateMachine {
      */
     public void onSplit(Consumer<PendingBootstrap> listener) {
         splitListener = listener;
+    }
+
+    /** The store as a group's applying thread sees it. It serves the lookups that every write makes from memory. */
+    private record CachedState(OpenTransactions transactions, RequestFilter requests, PrefetchedItems items) implements PointView {
+        /** Loads the state. Every later change of it must be reported to {@link #written}. */
+        CachedState(Store store, int group, PrefetchedItems items) {
+            this(new OpenTransactions(store, group), new RequestFilter(store, group), items);
+        }
+
+        @Override
+        public byte[] get(Family family, byte[] key) {
+            return family == Family.REQUESTS && !requests.mayContain(key) ? null : transactions.get(family, key);
+        }
+
+        /** Follows a batch that the store has applied. */
+        void written(WriteBatch batch) {
+            transactions.written(batch);
+            requests.written(batch);
+            items.written(batch);
+        }
+    }
+
+    /** The state as one log entry sees it. The entry waits for permits before it reads or buffers large values. */
+    private record PermittedView(PointView state, LargeItemPermits.Use permits, RecentItemSizes sizes) implements PointView {
+
+        @Override
+        public byte[] get(Family family, byte[] key) {
+            byte[] value = state.get(family, key);
+            sizes.record(family, key, value);
+            return permits.admit(value);
+        }
+
+        @Override
+        public void retain(int bytes) {
+            permits.retain(bytes);
+        }
     }
 }

@@ -1,5 +1,8 @@
 package dev.tepui.storage.group.statemachine;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
+import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
 import dev.tepui.storage.group.statemachine.catalogue.MigrationTransition;
 import dev.tepui.storage.group.statemachine.item.ChangeTransition;
@@ -75,7 +78,6 @@ final class ReadHandler {
             case Read.GetTime time -> true;
             case Read.GetVersions versions -> true;
             case Read.GetPlaces places -> true;
-            case Read.GetStamps stamps -> true;
             case Read.GetPlacesWithDigests places -> true;
             case Read.GetDigests digests -> true;
             case Read.GetMigrationState state -> true;
@@ -104,7 +106,6 @@ final class ReadHandler {
                 new ReadReply.UnchangedAre(keys.stream()
                         .map(key -> isUnchanged(key, sinceIndex, view))
                         .toList());
-            case Read.GetToken(var token) -> new ReadReply.TokenIs(claim(token, view));
             case Read.TryToken(var token, var coordinator) -> {
                 List<Integer> others = triedTokens.record(token, coordinator);
                 ReadReply.UsedToken use = claim(token, view);
@@ -136,7 +137,6 @@ final class ReadHandler {
             case Read.SearchVectors search ->
                 isDropped(search.schema().number(), view) ? new ReadReply.NoSuchTable() : nearest(search, view);
             case Read.GetVersions wanted -> versions.of(wanted, view);
-            case Read.GetStamps wanted -> versions.stamps(wanted, view);
             case Read.GetDigests wanted -> versions.digests(wanted, view);
             case Read.GetPlaces wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
             case Read.GetPlacesWithDigests wanted -> unlessMoved(wanted.after(), () -> versions.places(wanted, view));
@@ -317,5 +317,32 @@ final class ReadHandler {
             }
         }
         return new ReadReply.Page(items, null, scanned);
+    }
+
+    /** Lists the table numbers that a group knows, without the help of the catalogue. */
+    private static final class Inventory {
+        private Inventory() {}
+
+        static ReadReply of(HashOwnership ownership, ReadView view) {
+            int group = ownership.shard().group();
+            SortedSet<Integer> stored = new TreeSet<>(GroupRanges.tables(ownership.shard(), view));
+            List<Integer> dropped = new ArrayList<>();
+            for (int table = nextTable(group, 0, view); table > 0; table = nextTable(group, table, view)) {
+                if (TableStatistics.of(view, group, table).lacksItems()) {
+                    dropped.add(table);
+                } else {
+                    stored.add(table);
+                }
+            }
+            return new ReadReply.InventoryIs(List.copyOf(stored), dropped, ownership.splits());
+        }
+
+        /** The next table with statistics; 0 if there is none. */
+        private static int nextTable(int group, int after, ReadView view) {
+            byte[] from = StoreLayout.statistics(group, after + 1);
+            try (Cursor cursor = view.scan(Family.STATISTICS, from, StoreLayout.groupTo(group), true)) {
+                return cursor.next() ? new BinaryReader(cursor.key(), Integer.BYTES).getInt() : 0;
+            }
+        }
     }
 }

@@ -59,11 +59,6 @@ public final class HnswFiles {
         return name.startsWith(owner) && name.endsWith(suffix);
     }
 
-    /** Returns false while encryption is configured but not yet active. */
-    boolean isWritable() {
-        return ring == null || ring.isActive();
-    }
-
     /** Creates a file atomically and returns its name. */
     String write(String owner, int index, byte[] content) throws IOException {
         String name = owner + UUID.randomUUID() + suffix;

@@ -2,7 +2,6 @@ package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.TableArchive;
 import java.util.List;
 
@@ -32,11 +31,6 @@ public record Archive(String pool, String table, String name, GroupLayout layout
     /** The same archive with those ends. */
     public Archive endingAt(List<Position> positions) {
         return new Archive(pool, table, name, layout, positions);
-    }
-
-    /** The archive as a pool of that version may store it: members of earlier versions cannot read ends. */
-    public Archive storableIn(int poolVersion) {
-        return PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? this : endingAt(List.of());
     }
 
     /** See {@link TableArchive#hasUndoLog}. */

@@ -1,7 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
 import dev.tepui.storage.model.changelog.Position;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -131,15 +130,6 @@ public record Backup(
     /** The same backup without an owning resource. */
     public Backup withoutOwner() {
         return withResource(null);
-    }
-
-    /** The backup as a pool of that version may store it: members of earlier versions cannot read all its fields. */
-    public Backup storableIn(int poolVersion) {
-        RecoveryWindow storable = PoolFeature.DISASTER_RECOVERY.isIn(poolVersion) ? window : null;
-        Backup readable = withArchive(archive.storableIn(poolVersion)).withWindow(storable);
-        return status == Status.DAMAGED && !PoolFeature.DAMAGED_BACKUPS.isIn(poolVersion)
-                ? readable.marked(false)
-                : readable;
     }
 
     /** The same completed backup as DAMAGED or as AVAILABLE. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.catalogue;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param hidden the staged, replaced and deleted generations of tables, which clients do not see
  * @param kept the deletions that can be undone, by the ID of their table or backup
  */
+@RecordBuilder
 public record Catalogue(
         long version,
         SortedMap<String, Table> tables,
@@ -50,78 +52,14 @@ public record Catalogue(
         int poolVersion,
         Takeover takeover,
         SortedMap<String, Table> hidden,
-        SortedMap<String, Kept> kept) {
+        SortedMap<String, Kept> kept) implements CatalogueBuilder.With {
 
     /** What the StoragePool specifies. */
     public record Settings(SweepSettings sweeps, Quotas quotas, Tenants tenants) {}
 
-    /** A catalogue without tenants, and without a restore in place. */
-    public Catalogue(
-            long version,
-            SortedMap<String, Table> tables,
-            SortedMap<String, Backup> backups,
-            SortedMap<String, Job> jobs,
-            SortedMap<String, ScalableTarget> scaling,
-            SweepSettings sweeps,
-            Quotas quotas,
-            AttributeListRegistry attributeLists,
-            Placement placement,
-            int poolVersion,
-            Takeover takeover) {
-        this(
-                version,
-                tables,
-                backups,
-                jobs,
-                scaling,
-                new Settings(sweeps, quotas, Tenants.NONE),
-                attributeLists,
-                placement,
-                poolVersion,
-                takeover,
-                Collections.emptySortedMap(),
-                Collections.emptySortedMap());
-    }
-
-    /** A catalogue without scalable targets, quotas and lists of attributes. */
-    public Catalogue(
-            long version,
-            SortedMap<String, Table> tables,
-            SortedMap<String, Backup> backups,
-            SortedMap<String, Job> jobs,
-            SweepSettings sweeps,
-            Placement placement,
-            int poolVersion) {
-        this(
-                version,
-                tables,
-                backups,
-                jobs,
-                Collections.emptySortedMap(),
-                sweeps,
-                Quotas.UNLIMITED,
-                AttributeListRegistry.NONE,
-                placement,
-                poolVersion,
-                Takeover.NONE);
-    }
-
-    /** A catalogue without backups and jobs. */
-    public Catalogue(
-            long version, SortedMap<String, Table> tables, SweepSettings sweeps, Placement placement, int poolVersion) {
-        this(
-                version,
-                tables,
-                Collections.emptySortedMap(),
-                Collections.emptySortedMap(),
-                sweeps,
-                placement,
-                poolVersion);
-    }
-
-    /** A catalogue with default sweep settings and no placement. */
+    /** A catalogue of the first pool version that has only tables. */
     public Catalogue(long version, SortedMap<String, Table> tables) {
-        this(version, tables, SweepSettings.STANDARD, null, PoolVersion.FIRST);
+        this(version, tables, Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap(), new Settings(SweepSettings.STANDARD, Quotas.UNLIMITED, Tenants.NONE), AttributeListRegistry.NONE, null, PoolVersion.FIRST, Takeover.NONE, Collections.emptySortedMap(), Collections.emptySortedMap());
     }
 
     public SweepSettings sweeps() {

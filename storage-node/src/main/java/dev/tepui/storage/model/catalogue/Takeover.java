@@ -1,7 +1,5 @@
 package dev.tepui.storage.model.catalogue;
 
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,14 +44,10 @@ public record Takeover(
 
     /**
      * Returns the takeover state of a catalogue. If none is stored, only a pool without tables has to search for
-     * predecessors: other pools were upgraded or got their object store later. A new pool has the first pool version
-     * until it is raised to the newest.
+     * predecessors: other pools were upgraded or got their object store later. 
      */
     public static Takeover of(Catalogue catalogue) {
-        int version = catalogue.poolVersion();
-        boolean isNew = catalogue.tables().isEmpty()
-                && (version == PoolVersion.FIRST || PoolFeature.DISASTER_RECOVERY.isIn(version));
-        return catalogue.takeover().revision() > 0 || isNew ? catalogue.takeover() : NONE.found(List.of(), List.of());
+        return catalogue.takeover().revision() > 0 || catalogue.tables().isEmpty() ? catalogue.takeover() : NONE.found(List.of(), List.of());
     }
 
     /** Whether the backups of all predecessors are in the catalogue. */

@@ -41,19 +41,6 @@ public record Change(
         this(position, atMillis, kind, cause, hash, key, oldItem, newItem, afterMillis, null);
     }
 
-    /** A change in a group in which no time was marked. */
-    public Change(
-            Position position,
-            long atMillis,
-            Kind kind,
-            Cause cause,
-            int hash,
-            Bytes key,
-            Bytes oldItem,
-            Bytes newItem) {
-        this(position, atMillis, kind, cause, hash, key, oldItem, newItem, 0);
-    }
-
     /** What happened to the item. */
     public enum Kind {
         /** The item was created. */

@@ -3,8 +3,6 @@ package dev.tepui.storage.model.command;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.UUID;
 
 /**
@@ -23,9 +21,9 @@ public record Attempt(UUID request, int number, Fence fence, boolean retriesReje
         this(request, number, fence, false);
     }
 
-    /** The attempt as a pool of that version sends it to a group. */
-    public static Attempt toSend(Attempt attemptOrNull, PoolVersion version) {
-        return fenceOf(attemptOrNull) != null && version.supports(PoolFeature.RETRIED_REJECTIONS)
+    /** The attempt as it is sent to a group. Old logs also have fenced attempts that do not retry a rejection. */
+    public static Attempt toSend(Attempt attemptOrNull) {
+        return fenceOf(attemptOrNull) != null 
                 ? new Attempt(attemptOrNull.request, attemptOrNull.number, attemptOrNull.fence, true)
                 : attemptOrNull;
     }

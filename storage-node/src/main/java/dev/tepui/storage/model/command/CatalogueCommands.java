@@ -35,10 +35,6 @@ public sealed interface CatalogueCommands permits Command {
                 TableDefinition definition, List<StreamSink> sinks, String resource, String id, long nowMillis) {
             this(definition, sinks, resource, id, nowMillis, null);
         }
-        /** A declaration that leaves the sinks unchanged. */
-        public DeclareTable(TableDefinition definition, String resource, String id, long nowMillis) {
-            this(definition, null, resource, id, nowMillis);
-        }
     }
 
     /**

@@ -29,10 +29,6 @@ public sealed interface ChangeLogCommands permits Command {
      */
     record CaptureTable(int table, long version, List<Capture.Spec> wishes, VersioningSettings stamping)
             implements OfChangeLog {
-        /** A command for a table that is not replicated to other regions. */
-        public CaptureTable(int table, long version, List<Capture.Spec> wishes) {
-            this(table, version, wishes, null);
-        }
     }
 
     /** Trims a table's change log up to a position. */
@@ -67,10 +63,6 @@ public sealed interface ChangeLogCommands permits Command {
         /** The only size before pool version 14. */
         public static final int UNLIMITED = Integer.MAX_VALUE;
 
-        /** For a page that never ends early. */
-        public RecordItems(int table, String capture, Bytes after, List<Bytes> places, Bytes through) {
-            this(table, capture, after, places, through, UNLIMITED);
-        }
     }
 
     /**

@@ -30,10 +30,6 @@ public sealed interface ExpiryCommands permits Command {
      */
     record IndexExpiries(int table, long version, List<Bytes> positions, Bytes through, Bytes after)
             implements OfExpiry {
-        /** For the first page. */
-        public IndexExpiries(int table, long version, List<Bytes> positions, Bytes through) {
-            this(table, version, positions, through, null);
-        }
     }
 
     /**

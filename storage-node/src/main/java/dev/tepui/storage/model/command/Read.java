@@ -74,12 +74,8 @@ public sealed interface Read {
      */
     record TryTransaction(Transaction transaction, List<Command.OfItem> actions) implements Read {}
 
-    /** Reads the use of a token, if it has been claimed in this group. */
-    record GetToken(Transaction.Token token) implements Read {}
-
     /**
-     * Like {@link GetToken}, for a transaction that is about to use the token. Also returns the coordinators of other
-     * recent attempts with it. From pool version 2.
+     * Reads the use of a token, if it has been claimed in this group, for a transaction that is about to use it. Otherwise returns the coordinators of other recent attempts with it.
      *
      * @param coordinator the group that would commit the transaction
      */
@@ -127,9 +123,6 @@ public sealed interface Read {
      * @param maxPlaces the maximum number of positions, at least 1
      */
     record GetPlaces(int table, Bytes after, int maxPlaces) implements Read {}
-
-    /** Reads the current version timestamps of the items at {@code places} (hash and key), without the items. */
-    record GetStamps(int table, List<Bytes> places) implements Read {}
 
     /**
      * Like {@link GetPlaces}, but also returns the digests of the items. From pool version 10.

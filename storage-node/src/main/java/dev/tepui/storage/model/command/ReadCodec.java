@@ -37,7 +37,6 @@ public final class ReadCodec {
             case Read.GetItems(var keys) -> ItemCommandCodec.putKeys(ReadKind.GET_ITEMS.put(out), keys);
             case Read.GetUnchanged(var keys, var sinceIndex) ->
                 ItemCommandCodec.putKeys(ReadKind.GET_UNCHANGED.put(out), keys).putVarint(sinceIndex);
-            case Read.GetToken(var token) -> TransactionCodec.putToken(ReadKind.GET_TOKEN.put(out), token);
             case Read.TryToken(var token, var group) ->
                 TransactionCodec.putToken(ReadKind.TRY_TOKEN.put(out), token).putInt(group);
             case Read.TryTransaction(var transaction, var actions) ->
@@ -86,8 +85,6 @@ public final class ReadCodec {
                 CommandCodec.putAll(ReadKind.GET_DIGESTS.put(out).putInt(table), places);
             case Read.OfMigration ofMigration -> MigrationCommandCodec.put(out, ofMigration);
             case Read.SearchVectors search -> SearchCodec.put(ReadKind.SEARCH_VECTORS.put(out), search);
-            case Read.GetStamps(var table, var places) ->
-                CommandCodec.putAll(ReadKind.GET_STAMPS.put(out).putInt(table), places);
         }
         return out.toByteArray();
     }
@@ -102,7 +99,6 @@ public final class ReadCodec {
             case GET_TRANSACTIONS -> new Read.GetTransactions(CommandCodec.getCount(in));
             case TRY_TRANSACTION ->
                 new Read.TryTransaction(TransactionCodec.getTransaction(in), ItemCommandCodec.getAll(in));
-            case GET_TOKEN -> new Read.GetToken(TransactionCodec.getToken(in));
             case TRY_TOKEN -> new Read.TryToken(TransactionCodec.getToken(in), in.getInt());
             case GET_RANGE -> getRange(in);
             case COPY_RANGE -> new Read.CopyRange(getRange(in));
@@ -119,7 +115,6 @@ public final class ReadCodec {
             case GET_ARCHIVES -> new Read.GetArchives(in.getInt());
             case GET_VERSIONS -> new Read.GetVersions(in.getInt(), CommandCodec.getAll(in), CommandCodec.getCount(in));
             case GET_PLACES -> new Read.GetPlaces(in.getInt(), new Bytes(in.getBytes()), CommandCodec.getCount(in));
-            case GET_STAMPS -> new Read.GetStamps(in.getInt(), CommandCodec.getAll(in));
             case GET_PLACES_WITH_DIGESTS ->
                 new Read.GetPlacesWithDigests(
                         in.getInt(), new Bytes(in.getBytes()), CommandCodec.getCount(in), CommandCodec.getCount(in));
@@ -208,7 +203,6 @@ public final class ReadCodec {
                 ArchiveCommandCodec.put(ReadReplyKind.ARCHIVES_ARE.put(out), archives);
             case ReadReply.VersionsAre versions -> RegionsCodec.put(ReadReplyKind.VERSIONS_ARE.put(out), versions);
             case ReadReply.PlacesAre places -> RegionsCodec.putPlaces(out, places);
-            case ReadReply.StampsAre stamps -> RegionsCodec.put(ReadReplyKind.STAMPS_ARE.put(out), stamps);
             case ReadReply.VectorsAre found -> SearchCodec.put(ReadReplyKind.VECTORS_ARE.put(out), found);
             case ReadReply.MigrationCheckpointIs(var checkpoint) ->
                 MigrationCodec.put(ReadReplyKind.MIGRATION_CHECKPOINT_IS.put(out), checkpoint);
@@ -250,7 +244,6 @@ public final class ReadCodec {
             case VERSIONS_ARE -> RegionsCodec.getVersions(in);
             case PLACES_ARE -> RegionsCodec.getPlaces(in, false);
             case PLACES_WITH_DIGESTS -> RegionsCodec.getPlaces(in, true);
-            case STAMPS_ARE -> RegionsCodec.getStamps(in);
             case VECTORS_ARE -> SearchCodec.getFound(in);
             case VECTORS_DO_NOT_FIT -> new ReadReply.VectorsDoNotFit();
             case MIGRATION_CHECKPOINT_IS -> new ReadReply.MigrationCheckpointIs(MigrationCodec.getCheckpoint(in));

@@ -36,10 +36,6 @@ public sealed interface ReadReply {
      * @param splitAt the index of the first entry after the requested position that split the group; 0 if there is none
      */
     record ChangesAre(List<Change> changes, Position upTo, Captures captures, long splitAt) implements ReadReply {
-        /** For a group that has not been split since the requested position. */
-        public ChangesAre(List<Change> changes, Position upTo, Captures captures) {
-            this(changes, upTo, captures, 0);
-        }
 
         /** The size of the images in memory. */
         public long imageBytes() {
@@ -95,7 +91,7 @@ public sealed interface ReadReply {
      */
     record Tried(Reply outcome) implements ReadReply {}
 
-    /** See {@link Read.GetToken}; null when the token is not known. */
+    /** See {@link Read.TryToken}; null when the token is not known. */
     record TokenIs(UsedToken use) implements ReadReply {}
 
     /**
@@ -126,10 +122,6 @@ public sealed interface ReadReply {
      * @param afterMillis see {@link Command.FinishTransaction}
      */
     record Commitment(UUID transaction, List<Integer> participants, long afterMillis) {
-        /** For a coordinator whose group time is not set. */
-        public Commitment(UUID transaction, List<Integer> participants) {
-            this(transaction, participants, 0);
-        }
     }
 
     /**
@@ -199,9 +191,6 @@ public sealed interface ReadReply {
      */
     record PlacesAre(List<StampedPlace> places, Bytes lastPlace) implements ReadReply {}
 
-    /** The result of {@link Read.GetStamps}, in request order; null for an unknown item. */
-    record StampsAre(List<VersionTimestamp> stamps) implements ReadReply {}
-
     /**
      * A position (hash and key) in a table, with its version timestamp.
      *
@@ -210,10 +199,6 @@ public sealed interface ReadReply {
      * @param digest the digest of the item, see {@link ContentDigest}
      */
     record StampedPlace(Bytes place, VersionTimestamp stamp, long deletedMillis, long digest) {
-        /** A position whose digest was not requested. */
-        public StampedPlace(Bytes place, VersionTimestamp stamp, long deletedMillis) {
-            this(place, stamp, deletedMillis, ContentDigest.NONE);
-        }
     }
 
     /** See {@link Read.GetArchives}. */

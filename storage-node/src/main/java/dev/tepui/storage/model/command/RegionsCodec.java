@@ -8,7 +8,6 @@ import dev.tepui.storage.model.encoding.VersionTimestampCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.RegionalItem;
-import dev.tepui.storage.model.region.VersionTimestamp;
 import java.util.List;
 
 /**
@@ -87,21 +86,6 @@ final class RegionsCodec {
         return new ReadReply.VersionsAre(
                 in.getList(each -> each.getBoolean() ? VersionTimestampCodec.getVersion(each) : null),
                 in.getList(BinaryReader::getBoolean));
-    }
-
-    static void put(BinaryWriter out, ReadReply.StampsAre are) {
-        out.putVarint(are.stamps().size());
-        for (VersionTimestamp stamp : are.stamps()) {
-            out.putBoolean(stamp != null);
-            if (stamp != null) {
-                VersionTimestampCodec.put(out, stamp);
-            }
-        }
-    }
-
-    static ReadReply.StampsAre getStamps(BinaryReader in) {
-        return new ReadReply.StampsAre(
-                in.getList(each -> each.getBoolean() ? VersionTimestampCodec.getTimestamp(each) : null));
     }
 
     /** Appends the kind too: a reply without digests keeps the layout that all releases read. */

@@ -198,7 +198,7 @@ public sealed interface Reply {
             RECOVERY_UNAVAILABLE,
             /** The table cannot be restored to the requested point in time. */
             INVALID_RESTORE_TIME,
-            /** The policy is not the expected one, or there is none; in pools from {@code PoolFeature.POLICIES} on. */
+            /** The policy is not the expected one, or there is none. */
             POLICY_NOT_FOUND
         }
     }

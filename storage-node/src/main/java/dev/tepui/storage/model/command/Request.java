@@ -14,8 +14,4 @@ import java.util.UUID;
  *     client
  */
 public record Request(UUID id, long baseIndex, long atMillis, Attempt attempt, Command command) {
-    /** Creates a request that no client can retry. */
-    public Request(UUID id, long baseIndex, long atMillis, Command command) {
-        this(id, baseIndex, atMillis, null, command);
-    }
 }

@@ -6,47 +6,29 @@ import java.util.List;
 final class Actions {
     static final String SERVICE = "dynamodb:";
 
-    /** Source: AWS's Service Authorization Reference. */
-    private static final List<String> ORIGINAL = List.of("""
-            BatchGetItem BatchWriteItem ConditionCheckItem CreateBackup CreateGlobalTable CreateGlobalTableWitness
-            CreateTable CreateTableReplica DeleteBackup DeleteGlobalTableWitness DeleteItem DeleteResourcePolicy
-            DeleteTable DeleteTableReplica DescribeBackup DescribeContinuousBackups DescribeContributorInsights
-            DescribeEndpoints DescribeExport DescribeGlobalTable DescribeGlobalTableSettings DescribeImport
+    /** Source: AWS's Service Authorization Reference, and the operations of bulk puts and vector search. */
+    private static final List<String> ALL = List.of("""
+            BatchGetItem BatchWriteItem BulkPutItems CancelBulkOperation ConditionCheckItem CreateBackup
+            CreateGlobalTable CreateGlobalTableWitness CreateTable CreateTableReplica DeleteBackup
+            DeleteGlobalTableWitness DeleteItem DeleteResourcePolicy DeleteTable DeleteTableReplica DescribeBackup
+            DescribeBulkOperation DescribeContinuousBackups DescribeContributorInsights DescribeEndpoints
+            DescribeExport DescribeGlobalTable DescribeGlobalTableSettings DescribeImport
             DescribeKinesisStreamingDestination DescribeLimits DescribeReservedCapacity
             DescribeReservedCapacityOfferings DescribeStream DescribeTable DescribeTableReplicaAutoScaling
             DescribeTimeToLive DisableKinesisStreamingDestination EnableKinesisStreamingDestination
             ExportTableToPointInTime GetAbacStatus GetItem GetRecords GetResourcePolicy GetShardIterator ImportTable
-            InjectError ListBackups ListContributorInsights ListExports ListGlobalTables ListImports ListStreams
-            ListTables ListTagsOfResource PartiQLDelete PartiQLInsert PartiQLSelect PartiQLUpdate
-            PurchaseReservedCapacityOfferings PutItem PutResourcePolicy Query ReadDataForReplication
+            InjectError ListBackups ListBulkOperations ListContributorInsights ListExports ListGlobalTables
+            ListImports ListStreams ListTables ListTagsOfResource PartiQLDelete PartiQLInsert PartiQLSelect
+            PartiQLUpdate PurchaseReservedCapacityOfferings PutItem PutResourcePolicy Query ReadDataForReplication
             ReplicateSettings RestoreTableFromAwsBackup RestoreTableFromBackup RestoreTableToPointInTime Scan
-            StartAwsBackupJob TagResource UntagResource UpdateAbacStatus UpdateContinuousBackups
-            UpdateContributorInsights UpdateGlobalTable UpdateGlobalTableSettings UpdateGlobalTableVersion UpdateItem
-            UpdateKinesisStreamingDestination UpdateTable UpdateTableReplicaAutoScaling UpdateTimeToLive
-            WriteDataForReplication""".split("\\s+"));
-
-    /** Members accept these from {@code PoolFeature.EXTENDED_POLICIES} on. Earlier releases reject them as misspelt. */
-    private static final List<String> LATER = List.of(
-            "BulkPutItems",
-            "CancelBulkOperation",
-            "DescribeBulkOperation",
-            "ListBulkOperations",
-            "SearchVectors",
-            "StartBulkOperation");
+            SearchVectors StartAwsBackupJob StartBulkOperation TagResource UntagResource UpdateAbacStatus
+            UpdateContinuousBackups UpdateContributorInsights UpdateGlobalTable UpdateGlobalTableSettings
+            UpdateGlobalTableVersion UpdateItem UpdateKinesisStreamingDestination UpdateTable
+            UpdateTableReplicaAutoScaling UpdateTimeToLive WriteDataForReplication""".split("\\s+"));
 
     private Actions() {}
 
-    /** Whether the pattern matches an action that every release with policies accepts. */
-    static boolean matchesOriginal(Pattern pattern) {
-        return matchesAny(pattern, ORIGINAL);
-    }
-
-    /** Whether the pattern matches an action that was added later. */
-    static boolean matchesLater(Pattern pattern) {
-        return matchesAny(pattern, LATER);
-    }
-
-    private static boolean matchesAny(Pattern pattern, List<String> actions) {
-        return actions.stream().anyMatch(action -> pattern.matches(SERVICE + action, true, null));
+    static boolean matchesAny(Pattern pattern) {
+return ALL.stream().anyMatch(action -> pattern.matches(SERVICE + action, true, null));
     }
 }

@@ -79,11 +79,6 @@ public enum ConditionKey {
         return this != RETURN_CONSUMED_CAPACITY && this != ENCLOSING_OPERATION && text.startsWith("dynamodb:");
     }
 
-    /** Whether it tests the tags of the table or of the request. */
-    boolean isOfTags() {
-        return this == RESOURCE_TAG || this == REQUEST_TAG || this == TAG_KEYS;
-    }
-
     /** Whether a principal's tag with this key is reserved for the tags that Tepui derives from Kubernetes. */
     public static boolean isDerivedTag(String tagKey) {
         return tagKey.toLowerCase(Locale.ROOT).startsWith("kubernetes-");

@@ -3,7 +3,6 @@ package dev.tepui.storage.model.policy;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.policy.Principals.Reach;
-import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,15 +11,10 @@ import java.util.Set;
 public final class Policy {
     private final List<Statement> statements;
     private final Set<ConditionKey> usedKeys;
-    private final boolean testsTags;
-    private final String laterAction;
 
-    /** {@code laterAction} is one of its actions that earlier releases reject, or null. */
-    Policy(List<Statement> statements, Set<ConditionKey> usedKeys, String laterAction) {
+    Policy(List<Statement> statements, Set<ConditionKey> usedKeys) {
         this.statements = List.copyOf(statements);
         this.usedKeys = usedKeys;
-        this.testsTags = usedKeys.stream().anyMatch(ConditionKey::isOfTags);
-        this.laterAction = laterAction;
     }
 
     /**
@@ -40,27 +34,6 @@ public final class Policy {
     /** Parses a session policy, which names no principals. Throws like {@link #ofResource}. */
     public static Policy ofSession(String json) {
         return new PolicyReader(null).read(json);
-    }
-
-    /** Whether every member of a pool with that version can parse the policy. One that cannot denies all requests. */
-    public boolean isSupportedBy(int poolVersion) {
-        return usedKeys.contains(ConditionKey.PRINCIPAL_TAG)
-                ? PoolFeature.ROLE_SESSIONS.isIn(poolVersion)
-                : PoolFeature.EXTENDED_POLICIES.isIn(poolVersion) || (!testsTags && laterAction == null);
-    }
-
-    /**
-     * Returns this policy.
-     *
-     * @throws PolicyException unless it {@linkplain #isSupportedBy is supported by} the pool version
-     */
-    public Policy requireSupport(int poolVersion) {
-        if (!isSupportedBy(poolVersion)) {
-            boolean isForTags = testsTags || usedKeys.contains(ConditionKey.PRINCIPAL_TAG);
-            throw new PolicyException((isForTags ? "tag conditions become" : "the action " + laterAction + " becomes")
-                    + " available when all members of the pool have been upgraded");
-        }
-        return this;
     }
 
     /** Evaluates the policy. A request is denied if any statement denies it, and otherwise allowed if one allows it. */

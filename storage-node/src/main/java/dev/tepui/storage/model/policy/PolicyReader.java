@@ -27,7 +27,6 @@ final class PolicyReader {
     private final BiFunction<Object, String, Principals> principals;
     private final Set<ConditionKey> usedKeys = EnumSet.noneOf(ConditionKey.class);
     private PatternReader patterns;
-    private String laterAction;
 
     /** {@code principalsOrNull} parses the element Principal, given its place. A session policy has no such element. */
     PolicyReader(BiFunction<Object, String, Principals> principalsOrNull) {
@@ -51,7 +50,7 @@ final class PolicyReader {
         for (int i = 0; i < all.size(); i++) {
             statements.add(statement(all.get(i), "Statement[" + i + "]", names));
         }
-        return new Policy(statements, usedKeys, laterAction);
+        return new Policy(statements, usedKeys);
     }
 
     private Statement statement(Object value, String place, Set<String> names) {
@@ -101,12 +100,9 @@ final class PolicyReader {
             // A session policy may also cover other services, which evaluate it themselves.
             return pattern;
         }
-        if (!Actions.matchesOriginal(pattern)) {
-            if (!Actions.matchesLater(pattern)) {
-                throw new PolicyException("\"" + text + "\" is not a DynamoDB action");
-            }
-            laterAction = text;
-        }
+        if (!Actions.matchesAny(pattern)) {
+throw new PolicyException("\"" + text + "\" is not a DynamoDB action");
+}
         return pattern;
     }
 

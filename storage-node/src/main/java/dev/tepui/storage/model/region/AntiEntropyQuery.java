@@ -19,17 +19,12 @@ public sealed interface AntiEntropyQuery {
      *
      * @param beforeMillis only items with an earlier version timestamp are included
      * @param after the start of the page, from the previous response; null for the first page
-     * @param withContent whether the checksums cover the item content; only for a region with pool version 10 or later
      */
-    record Sum(String table, String tableId, long beforeMillis, Bytes after, boolean withContent)
+    record Sum(String table, String tableId, long beforeMillis, Bytes after)
             implements AntiEntropyQuery {}
 
-    /**
-     * Asks which of these item versions the receiving region is missing.
-     *
-     * @param withContent whether digests are compared if version timestamps are equal; restricted as in {@link Sum}
-     */
-    record Find(String table, String tableId, List<ItemVersionSummary> items, boolean withContent)
+    /** Asks which of these item versions the receiving region is missing, or has with other content. */
+    record Find(String table, String tableId, List<ItemVersionSummary> items)
             implements AntiEntropyQuery {}
 
     /** The response to a query. */

@@ -10,10 +10,6 @@ import dev.tepui.storage.model.item.Bytes;
  * @param digest the digest of its content, see {@link ContentDigest}
  */
 public record ItemVersionSummary(Bytes key, VersionTimestamp stamp, boolean exists, long digest) {
-    /** An item whose content is not compared. */
-    public ItemVersionSummary(Bytes key, VersionTimestamp stamp, boolean exists) {
-        this(key, stamp, exists, ContentDigest.NONE);
-    }
 
     /**
      * Whether a region that holds the given version timestamp is missing this version. A deletion is not missing in a

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  *
  * @param nowMillis the time according to the sender's pool clock
  * @param tables the tables that should be replicated to other regions; a response also includes the requested ones
- * @param poolVersion the sender's pool version, which all its members support; 0 if its release does not announce one
+ * @param poolVersion the sender's pool version, which all its members support; 0 if it announces none
  * @param restores the restores in place of those tables
  * @param kept the IDs of the global tables whose deletion can be undone
  */
@@ -27,11 +27,6 @@ public record RegionHandshake(
     /** The handshake of a region that has restored none of these tables in place. */
     public RegionHandshake(String region, long nowMillis, List<SharedTable> tables, int poolVersion) {
         this(region, nowMillis, tables, poolVersion, List.of(), Set.of());
-    }
-
-    /** The handshake of a release that does not announce its pool version. */
-    public RegionHandshake(String region, long nowMillis, List<SharedTable> tables) {
-        this(region, nowMillis, tables, 0);
     }
 
     /**
@@ -93,7 +88,7 @@ public record RegionHandshake(
      *
      * @param stamp the version timestamp of their last change; the last writer wins
      * @param definition the settings as CreateTable JSON
-     * @param versions the version of each setting; null from a region whose pool is below version 10
+     * @param versions the version of each setting; null until the region has first merged its settings
      * @param rejection the reason why that region's table cannot apply them; null if it can, or if the region does not
      *     report it
      */

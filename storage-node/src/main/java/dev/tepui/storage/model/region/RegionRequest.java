@@ -22,7 +22,7 @@ public sealed interface RegionRequest {
      * Adds a region to the table's list of regions, or removes it.
      *
      * @param awaitsWrites whether the region that leaves keeps its table, and retries until it has the receiver's
-     *     writes; earlier releases ignore it
+     *     writes
      */
     record Name(String table, String region, boolean joins, boolean awaitsWrites) implements RegionRequest {
         /** A request that does not wait for the receiver's writes. */

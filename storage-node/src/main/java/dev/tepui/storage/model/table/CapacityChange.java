@@ -7,7 +7,7 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
  * The part of a {@link TableChange} that concerns the table's billing mode and throughput. A null component, or 0 units
  * within one, keeps the current value.
  *
- * @param provisionedThroughput new capacity units; 0 is written only from {@code PoolFeature.TABLE_AUTOSCALING} on
+ * @param provisionedThroughput new capacity units
  * @param onDemandThroughput new maxima; −1 removes a maximum
  * @param warmThroughput new units per second
  */

@@ -34,7 +34,7 @@ public final class InsightsSettings {
     /**
      * Applies requested settings to the present ones; both may be null. A setting is deleted with its index.
      *
-     * @return null if no setting remains, which keeps the definition readable for earlier releases
+     * @return null if no setting remains
      */
     static List<InsightsSetting> merge(
             List<InsightsSetting> wanted, List<InsightsSetting> present, List<GlobalIndex> indexes) {

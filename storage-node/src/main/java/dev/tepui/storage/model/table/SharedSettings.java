@@ -123,24 +123,6 @@ public record SharedSettings(TableDefinition definition) {
         return List.copyOf(changed.values());
     }
 
-    /** Returns these settings, with the vector indexes of the others if these leave them unspecified. */
-    public SharedSettings orVectorsOf(SharedSettings others) {
-        return specifiesVectors()
-                ? this
-                : of(
-                        definition
-                                .withAttributes(Stream.concat(
-                                                definition.attributes().stream(),
-                                                others.definition.attributes().stream())
-                                        .distinct()
-                                        .toList())
-                                .withVectorIndexes(others.definition.options().vectorIndexes()),
-                        definition.globalIndexes(),
-                        definition,
-                        tableClass(),
-                        timeToLive());
-    }
-
     /** Whether these settings specify the vector indexes, possibly as an empty list. */
     public boolean specifiesVectors() {
         return definition.options().vectorIndexes() != null;

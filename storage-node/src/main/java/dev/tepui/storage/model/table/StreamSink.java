@@ -34,7 +34,7 @@ public record StreamSink(
         return new StreamSink(changed, endpoint, batchSize, selection, retryPolicy, batching, start);
     }
 
-    /** Whether the sink uses a setting that requires {@code PoolFeature.SINK_INTEGRATIONS}. */
+    /** Whether the sink uses a setting that is stored in its format's extension. */
     public boolean usesIntegrations() {
         return !(endpoint.target() instanceof SinkTarget.Http http
                 && equals(new StreamSink(
@@ -86,11 +86,6 @@ public record StreamSink(
         /** A selection without filter criteria. */
         public Selection(Set<Change.Kind> eventNames, ViewType viewType, boolean localWritesOnly) {
             this(eventNames, viewType, localWritesOnly, List.of());
-        }
-
-        /** A selection of changes from every region. */
-        public Selection(Set<Change.Kind> eventNames, ViewType viewType) {
-            this(eventNames, viewType, false);
         }
 
         /** Whether a change is sent, if it matches the filter criteria. Backfill records are not changes. */

@@ -155,11 +155,6 @@ public record TableChange(
         return builder().replica(replica).build();
     }
 
-    /** Whether the change affects only tags. */
-    public boolean changesOnlyTags() {
-        return equals(ofTags(tags.added(), tags.removedKeys()));
-    }
-
     /** Whether the change only disables continuous backups. A table that is being deleted waits for them. */
     public boolean onlyEndsBackups() {
         return continuousBackups != null && !continuousBackups.enabled() && equals(of(continuousBackups));

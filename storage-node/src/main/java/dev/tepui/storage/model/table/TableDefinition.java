@@ -365,11 +365,6 @@ public record TableDefinition(
                 && options.continuousBackups().enabled();
     }
 
-    /** Returns a copy that leaves continuous backups unspecified. */
-    public TableDefinition withoutContinuousBackups() {
-        return withOptions(options.withContinuousBackups(null));
-    }
-
     private static Throughput maxThroughput(Throughput oneOrNull, Throughput otherOrNull) {
         if (oneOrNull == null || otherOrNull == null) {
             return oneOrNull == null ? otherOrNull : oneOrNull;

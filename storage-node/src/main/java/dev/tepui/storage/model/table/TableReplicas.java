@@ -45,7 +45,7 @@ public record TableReplicas(
      *
      * @param stamp the version timestamp of their last change in any region; the last writer wins
      * @param wanted the desired settings, which the table may not have yet
-     * @param versions the version of each setting; null below pool version 10, where only {@code stamp} counts
+     * @param versions the version of each setting; null until the first merge, and until then only {@code stamp} counts
      * @param rejection the reason why the table cannot apply them; null if it can, or if {@code versions} is null
      */
     public record Settings(VersionTimestamp stamp, SharedSettings wanted, SettingVersions versions, String rejection) {

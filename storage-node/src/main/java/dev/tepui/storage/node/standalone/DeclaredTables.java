@@ -1,5 +1,6 @@
 package dev.tepui.storage.node.standalone;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.admin.TableDeclaration;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -59,9 +60,8 @@ final class DeclaredTables {
         List<DeclaredTable> absent = declarations.keySet().stream()
                 .filter(table -> tables.current().get(declarations.get(table).name()) == null)
                 .toList();
-        CompletableFuture.allOf(declarations.keySet().stream()
-                        .map(table -> apply(table).toCompletableFuture())
-                        .toArray(CompletableFuture[]::new))
+        Stages.all(declarations.keySet().stream()
+                        .map(table -> apply(table)))
                 .join();
         absent.forEach(this::putItems);
     }

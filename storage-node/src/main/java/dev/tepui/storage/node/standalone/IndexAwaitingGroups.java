@@ -1,12 +1,10 @@
 package dev.tepui.storage.node.standalone;
 
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.model.changelog.Position;
-import dev.tepui.storage.model.command.Attempt;
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
-import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.node.NodeExtension;
@@ -24,7 +22,7 @@ import java.util.stream.IntStream;
  * Delays each read of a global secondary index until the index has all earlier writes, so that tests are repeatable.
  * This works only where one member leads all groups.
  */
-record IndexAwaitingGroups(Groups groups, Supplier<NodeExtension.Host> host) implements Groups {
+record IndexAwaitingGroups(Groups groups, Supplier<NodeExtension.Host> host) implements ForwardingGroups {
     /** After this time, the read proceeds with the index as it is. */
     private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -48,10 +46,9 @@ record IndexAwaitingGroups(Groups groups, Supplier<NodeExtension.Host> host) imp
     private CompletionStage<Void> awaitIndex(Table table, TableIndex index) {
         long deadlineNanos = System.nanoTime() + WAIT_MAX_NANOS;
         String capture = ConsumerPropagationStep.captureOf(index);
-        return CompletableFuture.allOf(IntStream.range(0, groups.count())
+        return Stages.all(IntStream.range(0, groups.count())
                 .mapToObj(group -> new Wait(table.number(), capture, group, deadlineNanos))
-                .map(wait -> poll(wait, Long.MAX_VALUE).toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+                .map(wait -> poll(wait, Long.MAX_VALUE)));
     }
 
     private record Wait(int table, String capture, int group, long deadlineNanos) {}
@@ -73,31 +70,6 @@ record IndexAwaitingGroups(Groups groups, Supplier<NodeExtension.Host> host) imp
                             .thenCompose(paused -> poll(wait, Math.min(lastIndex, known.appliedIndex())));
                 })
                 .thenCompose(next -> next);
-    }
-
-    @Override
-    public CompletionStage<Reply> write(int group, Command command) {
-        return groups.write(group, command);
-    }
-
-    @Override
-    public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
-        return groups.write(group, command, attemptOrNull);
-    }
-
-    @Override
-    public GroupLayout layout() {
-        return groups.layout();
-    }
-
-    @Override
-    public CompletionStage<GroupLayout> layoutAfter(GroupLayout seen) {
-        return groups.layoutAfter(seen);
-    }
-
-    @Override
-    public long appliedIndex(int group) {
-        return groups.appliedIndex(group);
     }
 
     @Override

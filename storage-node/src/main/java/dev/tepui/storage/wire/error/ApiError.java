@@ -383,8 +383,4 @@ public final class ApiError extends RuntimeException {
         return new ApiError(Type.OUTCOME_UNKNOWN, message);
     }
 
-    /** The node is stopping; nothing was done. */
-    public static ApiError serviceUnavailable() {
-        return new ApiError(Type.SERVICE_UNAVAILABLE, "The service is unavailable. Please try again.");
-    }
 }

@@ -61,24 +61,15 @@ public final class PolicyJson {
         }
     }
 
-    /** Throws an {@link ApiError} if some members of a pool with that version could not parse the policy. */
-    public static void checkSupported(Policy policy, int poolVersion) {
-        try {
-            policy.requireSupport(poolVersion);
-        } catch (PolicyException premature) {
-            throw ApiError.validation("Invalid policy document: " + premature.getMessage());
-        }
-    }
-
-    /** Returns why the policies are invalid at a pool version; null if they are valid or absent. */
-    public static String problem(ResourcePolicies policiesOrNull, int poolVersion, boolean areEnforced) {
+    /** Returns why the policies are invalid ; null if they are valid or absent. */
+    public static String problem(ResourcePolicies policiesOrNull,  boolean areEnforced) {
         if (policiesOrNull == null) {
             return null;
         }
         try {
             Stream.of(policiesOrNull.table(), policiesOrNull.stream())
                     .filter(policy -> policy != null)
-                    .forEach(policy -> checkSupported(read(policy, areEnforced), poolVersion));
+                    .forEach(policy -> read(policy, areEnforced));
             return null;
         } catch (ApiError rejected) {
             return rejected.getMessage();

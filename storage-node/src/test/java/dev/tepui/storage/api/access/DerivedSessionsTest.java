@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -207,15 +206,6 @@ class DerivedSessionsTest {
                 .collect(Collectors.joining());
 
         assertThat(assume(BACKEND, "shop.a", tags)).contains("PackedPolicyTooLarge");
-    }
-
-    @Test
-    void shouldIssueNoSessionThatMembersOfTheEarlierReleaseCannotRead() {
-        grant("shop:backend assume shop.a");
-        server.poolVersion = PoolFeature.ROLE_SESSIONS.since() - 1;
-
-        assertThat(assume(BACKEND, "shop.a", "")).contains("have been upgraded");
-        assertThat(server.sts(ROOT, "GetReadOnlySession", "")).contains("have been upgraded");
     }
 
     @Test

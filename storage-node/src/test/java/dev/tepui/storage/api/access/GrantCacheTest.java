@@ -6,7 +6,6 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -66,12 +65,7 @@ class GrantCacheTest {
                         .toList();
             });
         };
-        return new GrantCache(
-                operator,
-                new PeerGrantExchange(() -> List.copyOf(others.keySet()), new MemberMessages()),
-                time,
-                new GrantCacheFile(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run),
-                () -> version);
+        return new GrantCache(operator, new PeerGrantExchange(() -> List.copyOf(others.keySet()), new MemberMessages()), time, new GrantCacheFile(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run));
     }
 
     /** Delivers messages between members immediately. */
@@ -329,20 +323,6 @@ class GrantCacheTest {
         late.complete(null);
 
         assertThat(respond(renewal)).isEqualTo(false);
-    }
-
-    @Test
-    void shouldNeitherSendNorStoreDenialsWhileMembersRunAnEarlierRelease() throws Exception {
-        version = PoolFeature.FENCES.since() - 1;
-        GrantCache other = granted("other");
-        others.put("a:8010", other);
-        allowed.clear();
-
-        rights("witness").ask(SHOP, READ);
-        time.pass(5_000);
-
-        assertThat(other.cachedDecision(SHOP, READ)).isTrue();
-        assertThat(Files.readAllLines(directory.resolve("witness"))).containsExactly("rights/1");
     }
 
     @Test

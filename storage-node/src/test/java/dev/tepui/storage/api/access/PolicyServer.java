@@ -7,7 +7,6 @@ import dev.tepui.storage.api.http.TestLog;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import io.vertx.core.json.JsonArray;
@@ -101,12 +100,7 @@ final class PolicyServer implements AutoCloseable {
 
     void useRoles(AccessReviews reviews) {
         VirtualTime time = new VirtualTime();
-        GrantCache rights = new GrantCache(
-                reviews,
-                new PeerGrantExchange(List::of, null),
-                time,
-                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}),
-                () -> PoolVersion.NEWEST);
+        GrantCache rights = new GrantCache(reviews, new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         permissions =
                 new RequestAuthorizer(rights, server.pool()::current, server.pool()::latest, "us-east-1", () -> 1);
     }

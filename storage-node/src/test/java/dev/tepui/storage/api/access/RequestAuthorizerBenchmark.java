@@ -3,7 +3,6 @@ package dev.tepui.storage.api.access;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.nio.file.Path;
@@ -43,12 +42,7 @@ public class RequestAuthorizerBenchmark {
         VirtualTime time = new VirtualTime();
         AccessReviews operator = (user, grants) -> CompletableFuture.completedFuture(List.of(true));
         Catalogue catalogue = Requests.catalogue(null);
-        GrantCache rights = new GrantCache(
-                operator,
-                new PeerGrantExchange(List::of, null),
-                time,
-                new GrantCacheFile(Path.of("none"), () -> 0, time, task -> {}),
-                () -> PoolVersion.NEWEST);
+        GrantCache rights = new GrantCache(operator, new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("none"), () -> 0, time, task -> {}));
         return new RequestAuthorizer(rights, () -> catalogue, () -> null, "us-east-1", () -> 0);
     }
 

@@ -10,7 +10,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -39,12 +38,7 @@ class RequestAuthorizerTest {
     private Catalogue catalogue = Requests.catalogue(null);
 
     private RequestAuthorizer permissions() {
-        GrantCache rights = new GrantCache(
-                (user, grants) -> operator.ask(user, grants),
-                new PeerGrantExchange(List::of, null),
-                time,
-                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}),
-                () -> PoolVersion.NEWEST);
+        GrantCache rights = new GrantCache((user, grants) -> operator.ask(user, grants), new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         return new RequestAuthorizer(
                 rights, () -> catalogue, () -> CompletableFuture.completedFuture(catalogue), "us-east-1", () -> 1);
     }

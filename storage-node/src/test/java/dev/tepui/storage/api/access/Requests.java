@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.access;
 
+import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.insights.InsightsOperations;
@@ -63,7 +64,7 @@ final class Requests {
         InMemoryPool pool = new InMemoryPool();
         Operations all = TestOperations.of(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES));
         all.add(InsightsOperations.of(pool, pool, null));
-        Dispatcher operations = new Dispatcher(all, TableUsageObserver.NONE, new Admission(new VirtualTime(), 1));
+        Dispatcher operations = new Dispatcher(all, TableUsageObserver.NONE, new Admission(new VirtualTime(), 1, () -> -1, table -> Account.OWNER));
         operations
                 .named("CreateTable")
                 .operation()

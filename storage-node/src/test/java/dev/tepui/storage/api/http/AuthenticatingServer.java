@@ -18,7 +18,6 @@ import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.TokenReviews;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -58,12 +57,7 @@ public final class AuthenticatingServer implements AutoCloseable {
 
     AuthenticatingServer(ApiServerConfig config) {
         set(Mode.REQUIRED);
-        StsEndpoint logins = new StsEndpoint(
-                () -> settings,
-                TokenReviews.NONE,
-                NOW::toEpochMilli,
-                () -> PoolVersion.NEWEST,
-                namespace -> Account.OWNER);
+        StsEndpoint logins = new StsEndpoint(() -> settings, TokenReviews.NONE, NOW::toEpochMilli, namespace -> Account.OWNER);
         AccessGate.Parts parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), NOW::toEpochMilli),

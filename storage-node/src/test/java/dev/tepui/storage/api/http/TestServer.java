@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.http;
 
+import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -93,7 +94,7 @@ public final class TestServer implements AutoCloseable {
     private final Map<String, Double> used = new ConcurrentHashMap<>();
     private final Queue<String> admissions = new ConcurrentLinkedQueue<>();
     private final ManualTime time = new ManualTime();
-    private final Admission admission = new Admission(time, 2);
+    private final Admission admission = new Admission(time, 2, () -> -1, table -> Account.OWNER);
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -193,8 +194,8 @@ public final class TestServer implements AutoCloseable {
         AtomicInteger backupIds = new AtomicInteger();
         Backups backups = new Backups(
                 pool, () -> "pool", true, () -> version, FakePoolTime.of(pool::nowMillis), backupIds::incrementAndGet);
-        others.putAll(BackupOperations.of(pool, backups, pool, new TableEncryption(REGION, false)));
-        others.putAll(ImportExportOperations.of(MODEL, pool, backups, new TableEncryption(REGION, false)));
+        others.putAll(BackupOperations.of(pool, backups, pool, new TableEncryption(REGION, false, null)));
+        others.putAll(ImportExportOperations.of(MODEL, pool, backups, new TableEncryption(REGION, false, null)));
         others.putAll(BulkOperations.of(MODEL, pool, backups, REGION));
         others.putAll(GlobalTableOperations.of(pool, REGION));
         others.putAll(PolicyOperations.of(pool, pool, FakePoolTime.of(pool::nowMillis)));
@@ -209,7 +210,7 @@ public final class TestServer implements AutoCloseable {
                         null)));
         AtomicInteger targetIds = new AtomicInteger();
         others.putAll(ScalingOperations.of(
-                new ScalableTargets(pool, pool, () -> version),
+                new ScalableTargets(pool, pool),
                 pool,
                 REGION,
                 FakePoolTime.of(pool::nowMillis),

@@ -10,7 +10,6 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.node.Features;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
@@ -90,28 +89,6 @@ class BatchOperationsTest {
         call("BatchWriteItem", "{'RequestItems':{'items':[" + puts(25) + "]}}");
 
         assertThat(groups.written).hasSize(4).allMatch(Command.WriteItems.class::isInstance);
-    }
-
-    @Test
-    void shouldWriteItemsSeparatelyWhileAMemberMayLackBatchSupport() {
-        Operations.Environment newest = pool.environment(groups, ItemSize.COLLECTION_MAX_BYTES);
-        Operations.Environment older = new Operations.Environment(
-                newest.tables(),
-                newest.groups(),
-                newest.transactions(),
-                newest.conflicts(),
-                newest.provisioning(),
-                newest.encryption(),
-                newest.collectionMaxBytes(),
-                newest.poolTime(),
-                () -> PoolFeature.SPLITS.since() - 1,
-                newest.capacities(),
-                newest.keyCounters(),
-                newest.regions());
-
-        call(TestOperations.of(MODEL, older), "BatchWriteItem", "{'RequestItems':{'items':[" + puts(25) + "]}}");
-
-        assertThat(groups.written).hasSize(25).allMatch(Command.PutItem.class::isInstance);
     }
 
     /** A write with an unknown outcome can be retried, because it is idempotent. */
@@ -273,12 +250,8 @@ class BatchOperationsTest {
 
     private static CompletionStage<Operation.ResponseBody> start(Operations operations, String operation, String body) {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        for (Operations.Entry entry : operations.entries()) {
-            if (entry.name().equals(operation)) {
-                return entry.operation().handle(TestOperations.call(entry, json));
-            }
-        }
-        throw new IllegalArgumentException(operation);
+        Operations.Entry entry = operations.named(operation);
+return entry.operation().handle(TestOperations.call(entry, json));
     }
 
     private static String puts(int count) {

@@ -2,6 +2,9 @@
 // This file may be long, because it implements three ports on one state under one lock.
 package dev.tepui.storage.api.operation;
 
+import java.util.function.UnaryOperator;
+import dev.tepui.storage.model.catalogue.Tenants;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
@@ -14,7 +17,6 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
-import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
@@ -109,26 +111,8 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
         Scheduler waiting = new AutoAdvancingTime();
         ConflictRetries conflicts = new ConflictRetries(waiting, new Random(1));
-        Transactions transactions = new Transactions(new Transactions.Parts(
-                groups,
-                conflicts,
-                waiting,
-                UUID::randomUUID,
-                FakePoolTime.of(this::nowMillis),
-                () -> PoolVersion.NEWEST));
-        return new Operations.Environment(
-                this,
-                groups,
-                transactions,
-                conflicts,
-                this,
-                new TableEncryption("us-east-1", false),
-                collectionMaxBytes,
-                FakePoolTime.of(this::nowMillis),
-                () -> PoolVersion.NEWEST,
-                table -> capacities.of(table),
-                keyCounters,
-                new Operations.Regions(link, new VirtualTime()));
+        Transactions transactions = new Transactions(groups, conflicts, waiting, UUID::randomUUID, FakePoolTime.of(this::nowMillis), UnaryOperator.identity());
+        return new Operations.Environment(this, groups, transactions, conflicts, this, new TableEncryption("us-east-1", false, null), collectionMaxBytes, FakePoolTime.of(this::nowMillis), table -> capacities.of(table), keyCounters, new Operations.Regions(link, new VirtualTime()));
     }
 
     /** The link to other regions. */
@@ -306,18 +290,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         Catalogue catalogue = machines.get(Replica.CATALOGUE).catalogue();
         TreeMap<String, Table> tables = new TreeMap<>(catalogue.tables());
         tables.replaceAll((name, table) -> shown(table));
-        return new Catalogue(
-                catalogue.version(),
-                tables,
-                catalogue.backups(),
-                catalogue.jobs(),
-                catalogue.scaling(),
-                catalogue.sweeps(),
-                catalogue.quotas(),
-                catalogue.attributeLists(),
-                catalogue.placement(),
-                catalogue.poolVersion(),
-                Takeover.NONE);
+        return new Catalogue(catalogue.version(), tables).withBackups(catalogue.backups()).withJobs(catalogue.jobs()).withScaling(catalogue.scaling()).withAttributeLists(catalogue.attributeLists()).withPlacement(catalogue.placement()).withPoolVersion(catalogue.poolVersion()).withSettings(new Catalogue.Settings(catalogue.sweeps(), catalogue.quotas(), Tenants.NONE));
     }
 
     private Table shown(Table table) {
@@ -428,7 +401,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         Groups atOnce = new AtOnce();
         Supplier<Catalogue> catalogue = () -> machines.get(Replica.CATALOGUE).catalogue();
         var work = new TableStepRunner(List.of(new TimeToLivePropagationStep(atOnce)), catalogue, () -> true, time);
-        ExpiryIndexer indexing = new ExpiryIndexer(atOnce, catalogue, group -> true, new BackgroundRunner(time));
+        ExpiryIndexer indexing = new ExpiryIndexer(atOnce, catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
         work.start();
         indexing.start();
         while (stored(name) != null && !stored(name).timeToLive().isSettled()) {

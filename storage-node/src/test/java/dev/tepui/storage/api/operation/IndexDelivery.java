@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation;
 
+import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.ChangeConsumer;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
@@ -59,7 +60,7 @@ final class IndexDelivery {
         passed.put(key, news.upTo());
         if (!news.changes().isEmpty()) {
             consumer(table, index)
-                    .deliver(new ChangeBatch(source, news.changes(), news.upTo(), 0))
+                    .deliver(new ChangeBatch(source, news.changes(), news.upTo(), 0, new AssumedLeadership(source, any -> true), news.upTo()))
                     .toCompletableFuture()
                     .join();
         }
@@ -106,12 +107,7 @@ final class IndexDelivery {
         List<Bytes> places = page.items().stream().map(codec::positionOf).toList();
         write(
                 group,
-                new Command.RecordItems(
-                        table.number(),
-                        ConsumerPropagationStep.captureOf(index),
-                        new Bytes(new byte[0]),
-                        places,
-                        null));
+                new Command.RecordItems(table.number(), ConsumerPropagationStep.captureOf(index), new Bytes(new byte[0]), places, null, Command.RecordItems.UNLIMITED));
     }
 
     private ReadReply read(int group, Read read) {

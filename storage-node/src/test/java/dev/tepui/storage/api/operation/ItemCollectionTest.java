@@ -80,12 +80,8 @@ class ItemCollectionTest {
     private String call(String operation, String body) {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         JsonText out = new JsonText();
-        for (Operations.Entry entry : operations.entries()) {
-            if (entry.name().equals(operation)) {
-                Call call = TestOperations.call(entry, json);
-                entry.operation().handle(call).toCompletableFuture().join().write(out);
-            }
-        }
+        Operations.Entry entry = operations.named(operation);
+entry.operation().handle(TestOperations.call(entry, json)).toCompletableFuture().join().write(out);
         return new String(out.toBytes(), StandardCharsets.UTF_8).replace('"', '\'');
     }
 }

@@ -43,7 +43,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,10 +189,7 @@ class MigratingTableTest {
 
     private String call(String operation, String body) {
         byte[] json = body.replace('\'', '"').replace('~', '\'').getBytes(StandardCharsets.UTF_8);
-        Operations.Entry entry = StreamSupport.stream(operations.entries().spliterator(), false)
-                .filter(candidate -> candidate.name().equals(operation))
-                .findFirst()
-                .orElseThrow();
+        Operations.Entry entry = operations.named(operation);
         Call call = TestOperations.call(entry, json);
         JsonText out = new JsonText();
         try {

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -208,19 +207,15 @@ class StorageFullTest {
         Bytes start = new Bytes(new byte[0]);
         assertThat(groups.write(
                         0,
-                        new Command.RecordItems(
-                                table.number(), ConsumerPropagationStep.captureOfIndex(index), start, List.of(), null)))
+                        new Command.RecordItems(table.number(), ConsumerPropagationStep.captureOfIndex(index), start, List.of(), null, Command.RecordItems.UNLIMITED)))
                 .isCompletedExceptionally();
-        assertThat(groups.write(0, new Command.RecordItems(table.number(), "region eu 1", start, List.of(), null)))
+        assertThat(groups.write(0, new Command.RecordItems(table.number(), "region eu 1", start, List.of(), null, Command.RecordItems.UNLIMITED)))
                 .isCompleted();
     }
 
     private String call(String operation, String body) {
         byte[] json = body.replace('\'', '"').replace('~', '\'').getBytes(StandardCharsets.UTF_8);
-        Operations.Entry entry = StreamSupport.stream(operations.entries().spliterator(), false)
-                .filter(candidate -> candidate.name().equals(operation))
-                .findFirst()
-                .orElseThrow();
+        Operations.Entry entry = operations.named(operation);
         Call call = TestOperations.call(entry, json);
         JsonText out = new JsonText();
         try {

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.delivery;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -82,7 +83,7 @@ class BackfillTest {
                 BillingMode.PAY_PER_REQUEST,
                 null,
                 Options.NONE);
-        Command declare = new Command.DeclareTable(definition, null, "id", 1);
+        Command declare = new Command.DeclareTable(definition, null, null, "id", 1);
         return ((Reply.TableIs) groups.apply(Replica.CATALOGUE, declare))
                 .table()
                 .number();
@@ -113,12 +114,11 @@ class BackfillTest {
     private void beginCapture() {
         groups.apply(
                 0,
-                new Command.CaptureTable(
-                        table, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL))));
+                new Command.CaptureTable(table, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL)), null));
     }
 
     private void recordItems(List<Bytes> places, Bytes throughOrNull) {
-        groups.apply(0, new Command.RecordItems(table, CAPTURE, new Bytes(new byte[0]), places, throughOrNull));
+        groups.apply(0, new Command.RecordItems(table, CAPTURE, new Bytes(new byte[0]), places, throughOrNull, Command.RecordItems.UNLIMITED));
     }
 
     /** Delivers for a while, and returns the positions of the delivered items. */
@@ -126,10 +126,10 @@ class BackfillTest {
         new DeliveryScheduler(
                         new DeliveryScheduler.Parts(
                                 groups,
-                                new BackgroundRunner(time),
+                                new BackgroundRunner(time, new BackgroundBudget(time, 1)),
                                 task -> time.schedule(task, 1),
                                 DeliveryObserver.NONE),
-                        new DeliveryScheduler.Scope(groups::catalogue, of -> List.of(consumer), group -> true))
+                        new DeliveryScheduler.Scope(groups::catalogue, of -> List.of(consumer), group -> true, group -> new AssumedLeadership(group, any -> true)))
                 .start();
         time.pass(3_000);
         return consumer.changes().stream()

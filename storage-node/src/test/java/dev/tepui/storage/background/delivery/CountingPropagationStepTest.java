@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.delivery;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Replica;
@@ -17,7 +18,6 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -63,7 +63,7 @@ class CountingPropagationStepTest {
 
     @BeforeEach
     void createTable() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since()));
+        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
         groups.apply(Replica.CATALOGUE, new Command.PlacePool(MemberList.parse("a/a", 1), 1, 2));
         declare("mail");
     }
@@ -180,7 +180,7 @@ class CountingPropagationStepTest {
                         name,
                         new StreamSink.Endpoint("http://mail", 10, null),
                         100,
-                        new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_IMAGE),
+                        new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_IMAGE, false),
                         new StreamSink.RetryPolicy(-1, -1)))
                 .toList();
         groups.apply(

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.delivery;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -160,7 +161,7 @@ class DeliverySchedulerTest {
                 null,
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(
-                new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), executor, DeliveryObserver.NONE),
+                new DeliveryScheduler.Parts(pool, new BackgroundRunner(time, new BackgroundBudget(time, 1)), executor, DeliveryObserver.NONE),
                 new DeliveryScheduler.Scope(
                         pool::current,
                         table -> List.of(consumer),
@@ -190,7 +191,7 @@ class DeliverySchedulerTest {
     void shouldDeliverFewChangesAtOnceAndBatchMany() {
         DeliveryScheduler deliveries = start(Runnable::run);
         Capture.Spec wish = new Capture.Spec("counting", Images.NONE, Capture.Use.DELIVER);
-        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish)));
+        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish), null));
         put(1);
         time.pass(200);
         assertThat(batches).containsExactly(1);
@@ -220,7 +221,7 @@ class DeliverySchedulerTest {
         consumer = remote;
         start(Runnable::run);
         Capture.Spec wish = new Capture.Spec(remote.capture(), Images.NONE, Capture.Use.DELIVER);
-        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish)));
+        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish), null));
         put(1);
         time.pass(200);
 
@@ -295,7 +296,7 @@ class DeliverySchedulerTest {
         consumer = far;
         DeliveryScheduler deliveries = start(Runnable::run);
         Capture.Spec wish = new Capture.Spec("far", Images.NONE, Capture.Use.DELIVER);
-        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish)));
+        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish), null));
         time.pass(200);
         for (int key = 1; key <= 5; key++) {
             put(key);
@@ -333,7 +334,7 @@ class DeliverySchedulerTest {
         consumer = distant;
         start(Runnable::run);
         Capture.Spec wish = new Capture.Spec("distant", Images.NONE, Capture.Use.DELIVER);
-        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish)));
+        pool.write(0, new Command.CaptureTable(table(), 1, List.of(wish), null));
         put(1, 2, 3, 4);
         time.pass(1_000);
         assertThat(distant.batches()).hasSize(2);

@@ -81,7 +81,7 @@ class IndexConsumerTest {
 
     private static Change inserted(long index, Change.Cause cause) {
         Bytes key = new Bytes(new byte[1]);
-        return new Change(new Position(index, 0), 0, Change.Kind.INSERT, cause, 0, key, null, key);
+        return new Change(new Position(index, 0), 0, Change.Kind.INSERT, cause, 0, key, null, key, 0);
     }
 
     /** The old and new positions may be in different groups. */
@@ -143,15 +143,7 @@ class IndexConsumerTest {
 
     private static Change change(
             Map<String, AttributeValue> before, Map<String, AttributeValue> after, Change.Cause cause) {
-        return new Change(
-                new Position(5, 0),
-                1,
-                before == null ? Change.Kind.INSERT : after == null ? Change.Kind.REMOVE : Change.Kind.MODIFY,
-                cause,
-                7,
-                new Bytes(new byte[] {1}),
-                before == null ? null : IndexedTable.encoded(before),
-                after == null ? null : IndexedTable.encoded(after));
+        return new Change(new Position(5, 0), 1, before == null ? Change.Kind.INSERT : after == null ? Change.Kind.REMOVE : Change.Kind.MODIFY, cause, 7, new Bytes(new byte[] {1}), before == null ? null : IndexedTable.encoded(before), after == null ? null : IndexedTable.encoded(after), 0);
     }
 
     private Command.EntryChange put(Map<String, AttributeValue> entry) {

@@ -2,14 +2,11 @@ package dev.tepui.storage.background.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.catalogue.AttributeListRegistry;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.model.scaling.Quotas;
-import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -60,17 +57,6 @@ class JobRetentionTest {
     }
 
     private static Catalogue catalogue(Takeover takeover) {
-        return new Catalogue(
-                1,
-                new TreeMap<>(Map.of("orders", ORDERS)),
-                Collections.emptySortedMap(),
-                new TreeMap<>(Map.of(RESTORE.id(), RESTORE)),
-                Collections.emptySortedMap(),
-                SweepSettings.STANDARD,
-                Quotas.UNLIMITED,
-                AttributeListRegistry.NONE,
-                null,
-                PoolVersion.NEWEST,
-                takeover);
+        return new Catalogue(1, new TreeMap<>(Map.of("orders", ORDERS))).withJobs(new TreeMap<>(Map.of(RESTORE.id(), RESTORE))).withPoolVersion(PoolVersion.NEWEST).withTakeover(takeover);
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.job;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,8 +43,7 @@ class JobRetriesTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
-    private final JobScheduler.Parts parts = new JobScheduler.Parts(
-            pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), new BackgroundRunner(time));
+    private final JobScheduler.Parts parts = new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), new BackgroundRunner(time, new BackgroundBudget(time, 1)), () -> false);
 
     @TempDir
     private Path volumes;
@@ -125,10 +125,9 @@ class JobRetriesTest {
         beginJob("job_2");
         Map<String, CountDownLatch> ends = Map.of("job_1", new CountDownLatch(1), "job_2", new CountDownLatch(1));
         try (RealTime clock = new RealTime();
-                BackgroundRunner runner = new BackgroundRunner(clock)) {
+                BackgroundRunner runner = new BackgroundRunner(clock, new BackgroundBudget(clock, 1))) {
             new JobScheduler(
-                            new JobScheduler.Parts(
-                                    pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner),
+                            new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),
                             Map.of(Job.Import.class, (job, part) -> {
                                 ends.get(job.id()).await();
                                 return Job.Counts.NONE;
@@ -172,7 +171,7 @@ class JobRetriesTest {
                         pool::current,
                         group -> true,
                         FakePoolTime.of(pool::nowMillis),
-                        new BackgroundRunner(fast),
+                        new BackgroundRunner(fast, new BackgroundBudget(fast, 1)),
                         () -> attempts.get() >= SPLIT_NEEDED_AFTER),
                 Map.of(Job.Import.class, (job, part) -> {
                     attempts.incrementAndGet();

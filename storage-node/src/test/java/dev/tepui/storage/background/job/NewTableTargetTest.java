@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.job;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -84,7 +85,7 @@ class NewTableTargetTest {
     @Test
     void shouldSendEveryItemToTheGroupThatOwnsIt() throws InterruptedException {
         ItemLoader<Command.LoadedItem> loader =
-                NewTableTarget.loader(groups, new BackgroundRunner(new RealTime()), TABLE);
+                NewTableTarget.loader(groups, new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)), TABLE);
 
         for (int i = 0; i < ITEMS; i++) {
             loader.add(NewTableTarget.item(

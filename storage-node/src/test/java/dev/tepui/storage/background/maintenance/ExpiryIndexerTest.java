@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -44,7 +45,7 @@ class ExpiryIndexerTest {
     private final MachineGroups groups = new MachineGroups(1);
     private final VirtualTime time = new VirtualTime();
     private final ExpiryIndexer indexing =
-            new ExpiryIndexer(groups, groups::catalogue, group -> true, new BackgroundRunner(time));
+            new ExpiryIndexer(groups, groups::catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
 
     private Table declare() {
         Options options = Options.NONE.withTimeToLive(new TimeToLiveSpecification("t", true));
@@ -57,11 +58,11 @@ class ExpiryIndexerTest {
                 BillingMode.PAY_PER_REQUEST,
                 null,
                 options);
-        Command declare = new Command.DeclareTable(definition, null, "id", 1);
+        Command declare = new Command.DeclareTable(definition, null, null, "id", 1);
         Table table = ((Reply.TableIs) groups.apply(Replica.CATALOGUE, declare)).table();
         long version = table.timeToLive().version();
         groups.applyToAll(new Command.SetTimeToLive(table.number(), version, "t"));
-        groups.applyToAll(new Command.IndexExpiries(table.number(), version, List.of(), null));
+        groups.applyToAll(new Command.IndexExpiries(table.number(), version, List.of(), null, null));
         groups.apply(Replica.CATALOGUE, new Command.SettleTimeToLive(table.number(), version));
         return table;
     }
@@ -174,7 +175,7 @@ class ExpiryIndexerTest {
         ReadReply before = groups.read(0, state, true).toCompletableFuture().join();
         groups.split(0, 0x4000);
         Late late = new Late(groups, Map.of(state, before));
-        new ExpiryIndexer(late, groups::catalogue, group -> true, new BackgroundRunner(time)).start();
+        new ExpiryIndexer(late, groups::catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1))).start();
 
         time.pass(1_000);
         assertThat(expired(table, 0) + expired(table, 1)).isEqualTo(ITEMS);

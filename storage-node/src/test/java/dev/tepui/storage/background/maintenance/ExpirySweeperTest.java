@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.maintenance;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
@@ -40,7 +41,7 @@ class ExpirySweeperTest {
                 pool::current,
                 group -> leads.test(group),
                 new FakePoolTime(this::poolMillis),
-                new BackgroundRunner(time),
+                new BackgroundRunner(time, new BackgroundBudget(time, 1)),
                 Long.MAX_VALUE,
                 this::deleted);
         sweeping.start();

@@ -1,9 +1,9 @@
 package dev.tepui.storage.background.maintenance;
 
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
@@ -50,11 +50,9 @@ class PoolVersionUpgraderTest {
         });
     }
 
-    /** Downgrades a member, so that it responds as the first version does. */
-    private void takeBack(String host) {
-        Messenger.Handler first = message ->
-                CompletableFuture.failedFuture(new IllegalArgumentException("unknown kind of message " + message[0]));
-        network.at(host + ":8010").handle(first);
+    private void downgrade(String host, int version) {
+        byte[] response = ByteBuffer.allocate(Integer.BYTES).putInt(version).array();
+        network.at(host + ":8010").handle(message -> CompletableFuture.completedFuture(response));
     }
 
     /** Runs a few rounds, refreshing this node's catalogue after each, and returns the pool version. */
@@ -75,20 +73,33 @@ class PoolVersionUpgraderTest {
     }
 
     @Test
-    void shouldWaitForEveryMemberOfTheFirstVersion() {
+    void shouldReachASupportedVersionOnceNoOlderMemberResponds() {
+        start(THREE);
+        downgrade("b0", PoolVersion.PREVIOUS - 1);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS - 1);
+        assertThat(placements.supportedVersion()).isNotDone();
+
+        network.stop("b0:8010");
+
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
+        assertThat(placements.supportedVersion()).isCompleted();
+    }
+
+    @Test
+    void shouldWaitForEveryMemberOfThePreviousRelease() {
         PoolVersionUpgrader rise = start(THREE);
-        takeBack("b0");
-        takeBack("c0");
-        assertThat(versionLater()).isEqualTo(PoolVersion.FIRST);
+        downgrade("b0", PoolVersion.PREVIOUS);
+        downgrade("c0", PoolVersion.PREVIOUS);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
         assertThat(rise.state().keptBackBy()).containsExactly("b0", "c0");
 
         upgrade("b0", rise);
-        assertThat(versionLater()).isEqualTo(PoolVersion.FIRST);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
         assertThat(rise.state().keptBackBy()).containsExactly("c0");
 
-        takeBack("b0");
+        downgrade("b0", PoolVersion.PREVIOUS);
         upgrade("c0", rise);
-        assertThat(versionLater()).isEqualTo(PoolVersion.FIRST);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
         assertThat(rise.state().keptBackBy()).containsExactly("b0");
 
         upgrade("b0", rise);
@@ -99,11 +110,11 @@ class PoolVersionUpgraderTest {
     @Test
     void shouldIgnoreAnEarlierResponseOfAnUnreachableMember() {
         PoolVersionUpgrader rise = start(THREE);
-        takeBack("b0");
-        assertThat(versionLater()).isEqualTo(PoolVersion.FIRST);
+        downgrade("b0", PoolVersion.PREVIOUS);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
         network.stop("c0:8010");
         upgrade("b0", rise);
-        assertThat(versionLater()).isEqualTo(PoolVersion.FIRST);
+        assertThat(versionLater()).isEqualTo(PoolVersion.PREVIOUS);
         assertThat(rise.state().keptBackBy()).containsExactly("c0");
         network.restart("c0:8010");
         assertThat(versionLater()).isEqualTo(PoolVersion.NEWEST);

@@ -11,7 +11,6 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.property.Seed;
@@ -107,7 +106,6 @@ class SplitCoordinatorTest {
 
     @Test
     void shouldPrepareASplitUntilTheCopyIsComplete() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
 
         assertThat(split()).isEqualTo(pool.layout());
         assertThat(preparations).isGreaterThanOrEqualTo(steps);
@@ -115,19 +113,10 @@ class SplitCoordinatorTest {
 
     @Test
     void shouldSplitEvenIfTheCopyNeverCatchesUp() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since()));
         steps = Integer.MAX_VALUE;
         patienceMillis += 5_000;
 
         assertThat(split()).isEqualTo(pool.layout());
-    }
-
-    @Test
-    void shouldNotPrepareASplitWhileOlderMembersRemain() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.PREPARED_SPLITS.since() - 1));
-
-        assertThat(split()).isEqualTo(pool.layout());
-        assertThat(preparations).isZero();
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -56,7 +55,6 @@ class TimeMarkerTest {
     private final List<CompletableFuture<Reply>> silent = new ArrayList<>();
     private Set<Integer> led = Set.of(0, 1, 2);
     private Table table = TABLE.archivedAs("backup-1");
-    private int version = PoolFeature.BACKUPS.since();
     private boolean clockIsKnown = true;
     private boolean responses = true;
 
@@ -67,7 +65,6 @@ class TimeMarkerTest {
                 group -> led.contains(group),
                 new FakePoolTime(
                         () -> clockIsKnown ? OptionalLong.of(BEGIN + time.nowMillis() - began) : OptionalLong.empty()),
-                () -> version,
                 time);
         marking.start();
         return marking;
@@ -108,15 +105,6 @@ class TimeMarkerTest {
         table = TABLE.archivedAs("backup-1");
         time.pass(1_000);
         assertThat(marks.get(0)).containsExactly(SECOND + 6_000);
-    }
-
-    @Test
-    void shouldWaitUntilAllMembersSupportTimeMarks() {
-        version = PoolFeature.BACKUPS.since() - 1;
-        start();
-        time.pass(5_000);
-
-        assertThat(marks).isEmpty();
     }
 
     @Test

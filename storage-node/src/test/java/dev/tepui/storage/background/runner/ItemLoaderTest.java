@@ -1,5 +1,6 @@
 package dev.tepui.storage.background.runner;
 
+import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +45,7 @@ class ItemLoaderTest {
     }
 
     private final SkippingTime time = new SkippingTime();
-    private final Admission admission = new Admission(time, 1);
+    private final Admission admission = new Admission(time, 1, () -> -1, table -> Account.OWNER);
     private final List<Integer> stored = new ArrayList<>();
     private final List<Integer> batchSizes = new ArrayList<>();
 

@@ -7,14 +7,12 @@ import dev.tepui.storage.admin.AdminJson;
 import dev.tepui.storage.admin.AdminResponse;
 import dev.tepui.storage.admin.FullTableStates;
 import dev.tepui.storage.admin.TableAdmin;
-import dev.tepui.storage.admin.TableStates;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -23,7 +21,6 @@ import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
-import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -64,20 +61,11 @@ class BackupAdminTest {
     private final TableAdmin tableAdmin = new TableAdmin(
             tables,
             backups,
-            FullTableStates.of(
-                    () -> null,
-                    new TableStates.Parts(
-                            groups,
-                            "us-east-1",
-                            FakePoolTime.of(() -> NOW_MILLIS),
-                            groups::catalogue,
-                            () -> false,
-                            new RealTime())),
+            FullTableStates.of(() -> null, groups, FakePoolTime.of(() -> NOW_MILLIS), groups::catalogue),
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS)));
 
     @BeforeEach
     void declareSales() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BACKUPS.since()));
         TableDefinition sales = new TableDefinition(
                 "sales",
                 List.of(new TableDefinition.AttributeDefinition("customer", TableDefinition.KeyType.S)),

@@ -11,7 +11,6 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
-import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -99,7 +98,7 @@ class RecoveryMetricsTest {
     private void report(IntToLongFunction lastMillis) {
         Table table = table();
         Catalogue catalogue =
-                new Catalogue(1, tables, backups, new TreeMap<>(), SweepSettings.STANDARD, null, PoolVersion.NEWEST);
+                new Catalogue(1, tables).withBackups(backups).withPoolVersion(PoolVersion.NEWEST);
         String archive = table.continuousBackups().archive();
         new RecoveryMetrics(new RecoveryMetrics.Sources(
                         () -> catalogue,

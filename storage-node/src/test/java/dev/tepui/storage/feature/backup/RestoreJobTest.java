@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.backup;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -72,10 +73,10 @@ class RestoreJobTest {
     private final InMemoryPool pool = new InMemoryPool();
     private final MemoryObjectStore store = new MemoryObjectStore();
     private final RealTime time = new RealTime();
-    private final BackgroundRunner runner = new BackgroundRunner(time);
+    private final BackgroundRunner runner = new BackgroundRunner(time, new BackgroundBudget(time, 1));
     private final Set<Integer> led = new ConcurrentSkipListSet<>(Set.of(Replica.CATALOGUE, 0, 1, 2, 3));
     private final JobScheduler jobs = new JobScheduler(
-            new JobScheduler.Parts(pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner),
+            new JobScheduler.Parts(pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner, () -> false),
             Map.of(Job.Restore.class, new RestoreJob(pool, runner, pool::current, stores(), MemoryScratch::new)));
 
     @AfterEach
@@ -212,7 +213,7 @@ class RestoreJobTest {
                 null);
         pool.write(
                 Replica.CATALOGUE,
-                new Command.BeginJob(job, new Command.DeclareTable(DEFINITION, null, "id", AT_MILLIS)));
+                new Command.BeginJob(job, new Command.DeclareTable(DEFINITION, null, null, "id", AT_MILLIS)));
     }
 
     /** Archives a source table with another number, whose items therefore have other hashes. */

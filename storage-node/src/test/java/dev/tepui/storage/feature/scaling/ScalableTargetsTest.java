@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.Suspended;
@@ -20,7 +19,7 @@ class ScalableTargetsTest {
     private static final ScalableDimension WRITES = new ScalableDimension("orders", null, Units.WRITE);
 
     private final InMemoryPool pool = new InMemoryPool();
-    private final ScalableTargets targets = new ScalableTargets(pool, pool, () -> PoolVersion.NEWEST);
+    private final ScalableTargets targets = new ScalableTargets(pool, pool);
 
     /** The autoscaler records its activity in a target that a client changes at the same time. */
     @Test

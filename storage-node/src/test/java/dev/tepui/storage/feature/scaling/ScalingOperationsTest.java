@@ -6,7 +6,6 @@ import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.Activity;
@@ -73,23 +72,6 @@ class ScalingOperationsTest {
                                 + "\"ScalableDimension\":\"dynamodb:table:ReadCapacityUnits\",\"Description\":\"what\","
                                 + "\"Cause\":\"why\",\"StartTime\":1764000000.200,\"EndTime\":1764000000.201,"
                                 + "\"StatusCode\":\"Failed\",\"StatusMessage\":\"done\"}"));
-    }
-
-    @Test
-    void shouldRegisterNothingBeforeAllMembersSupportIt() {
-        server.runAs(PoolFeature.SPLITS.since() - 1);
-
-        HttpResponse<String> rejected = call(
-                "RegisterScalableTarget",
-                new JsonObject()
-                        .put("ServiceNamespace", "dynamodb")
-                        .put("ResourceId", "table/orders")
-                        .put("ScalableDimension", "dynamodb:table:ReadCapacityUnits")
-                        .put("MinCapacity", 1)
-                        .put("MaxCapacity", 2));
-
-        assertThat(rejected.statusCode()).isEqualTo(400);
-        assertThat(rejected.body()).contains("ValidationException", "have been upgraded");
     }
 
     private static ScalableTarget target(String table, List<Activity> activities) {

@@ -6,7 +6,6 @@ import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.ScalableTarget.Activity;
@@ -49,7 +48,6 @@ class TableAutoscalerTest {
     private final InMemoryPool pool = new InMemoryPool();
     private final Map<ScalableDimension, List<Consumption.Minute>> consumed = new HashMap<>();
     private boolean leads = true;
-    private int version = PoolFeature.SPLITS.since();
 
     @BeforeEach
     void createTheTable() {
@@ -76,7 +74,7 @@ class TableAutoscalerTest {
     private TableAutoscaler start() {
         TableAutoscaler scaling = new TableAutoscaler(
                 pool,
-                new ScalableTargets(pool, pool, () -> version),
+                new ScalableTargets(pool, pool),
                 of -> consumed.getOrDefault(of, List.of()),
                 () -> leads,
                 FakePoolTime.of(time::nowMillis),
@@ -160,7 +158,7 @@ class TableAutoscalerTest {
     }
 
     @Test
-    void shouldRunOnlyOnTheCatalogueLeaderOfAnUpgradedPool() {
+    void shouldRunOnlyOnTheCatalogueLeader() {
         scale(READS, 300, 1_000);
         leads = false;
         start();
@@ -168,11 +166,6 @@ class TableAutoscalerTest {
         assertThat(units().readUnits()).isEqualTo(200);
 
         leads = true;
-        version = PoolFeature.BACKUPS.since();
-        time.pass(3 * ROUND);
-        assertThat(units().readUnits()).isEqualTo(200);
-
-        version = PoolFeature.SPLITS.since();
         time.pass(ROUND);
         assertThat(units().readUnits()).isEqualTo(300);
     }

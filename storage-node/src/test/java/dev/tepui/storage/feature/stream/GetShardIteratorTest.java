@@ -1,27 +1,17 @@
 package dev.tepui.storage.feature.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.http.TestServer;
-import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.InMemoryPool;
-import dev.tepui.storage.api.operation.Operation;
-import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.api.stream.ShardIterator;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.identity.Caller;
-import dev.tepui.storage.pool.request.placement.FakePoolTime;
-import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.SequenceNumber;
-import dev.tepui.storage.wire.shape.ApiModel;
-import dev.tepui.storage.wire.shape.Structure;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,35 +110,6 @@ class GetShardIteratorTest {
                                 JsonObject.of("ShardIterator", unfinished).encode())
                         .body())
                 .contains("TrimmedDataAccessException");
-    }
-
-    @Test
-    void shouldRejectATimestampUntilThePoolIsUpgraded() {
-        InMemoryPool old = new InMemoryPool();
-        Operation operation = StreamOperations.of(
-                        old,
-                        old,
-                        "local",
-                        FakePoolTime.of(old::nowMillis),
-                        new StreamRetention(FakePoolTime.of(old::nowMillis), 1))
-                .get("GetShardIterator");
-        byte[] body = JsonObject.of(
-                        "StreamArn",
-                        arn,
-                        "ShardId",
-                        shards().getFirst(),
-                        "ShardIteratorType",
-                        "AT_TIMESTAMP",
-                        "Timestamp",
-                        1)
-                .toBuffer()
-                .getBytes();
-        Structure request =
-                RequestReader.read(ApiModel.load(Set.of("GetShardIterator")).input("GetShardIterator"), body);
-
-        assertThatThrownBy(() ->
-                        operation.handle(new Call(Caller.ITSELF, request, body, ReadMemoryAllowance.UNLIMITED, null)))
-                .hasMessage("AT_TIMESTAMP becomes available when all members of the pool have been upgraded");
     }
 
     private void assertEveryShardAndTime() {

@@ -128,8 +128,7 @@ class TimestampSearchTest {
                 Change.Cause cause = random.nextInt(8) == 0 ? Change.Cause.BACKFILL : Change.Cause.CLIENT;
                 for (int ordinal = 0, count = random.nextInt(4); ordinal < count; ordinal++) {
                     Position position = new Position(index, ordinal);
-                    changes.add(new Change(
-                            position, millis, Change.Kind.INSERT, cause, 0, new Bytes(new byte[1]), null, null));
+                    changes.add(new Change(position, millis, Change.Kind.INSERT, cause, 0, new Bytes(new byte[1]), null, null, 0));
                 }
             }
         }
@@ -154,7 +153,7 @@ class TimestampSearchTest {
             Position end = applied.isAfter(wanted.after()) ? applied : wanted.after();
             Position upTo = page.size() == wanted.maxChanges() ? page.getLast().position() : end;
             return CompletableFuture.completedFuture(
-                    new ReadReply.ChangesAre(page, upTo, new Captures(1, trimmed, List.of())));
+                    new ReadReply.ChangesAre(page, upTo, new Captures(1, trimmed, List.of()), 0));
         }
 
         @Override

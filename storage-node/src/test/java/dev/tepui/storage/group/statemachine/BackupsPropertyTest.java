@@ -112,7 +112,7 @@ class BackupsPropertyTest {
         Table table = group.machine.catalogue().get(name);
         String id = "id-" + time;
         Command.DeclareTable declare =
-                new Command.DeclareTable(Machines.definition(name, false), "owner-" + name, id, time);
+                new Command.DeclareTable(Machines.definition(name, false), null, "owner-" + name, id, time);
         Job job = job();
         if (table == null) {
             String backup = random.nextBoolean() ? any("b") : null;

@@ -167,7 +167,7 @@ class EntryBoundsTest {
     }
 
     private void capture(Capture.Use use) {
-        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("consumer", new Images(true, true), use))));
+        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("consumer", new Images(true, true), use)), null));
     }
 
     private void putLarge(int items) {
@@ -194,7 +194,7 @@ class EntryBoundsTest {
     private static List<StateMachine.Entry> entries(Command command) {
         return IntStream.range(10, 19)
                 .mapToObj(index -> new StateMachine.Entry(
-                        index, 1, CommandCodec.encode(new Request(UUID.randomUUID(), 0, 0, command))))
+                        index, 1, CommandCodec.encode(new Request(UUID.randomUUID(), 0, 0, null, command))))
                 .toList();
     }
 

@@ -133,7 +133,7 @@ class ExpiryPropertyTest {
             Bytes through = page.size() <= size ? null : page.get(size - 1);
             page.subList(Math.min(size, page.size()), page.size()).clear();
             page.removeIf(position -> second(state.attribute(), items.get(position)) == null);
-            proposed.add(new Command.IndexExpiries(TABLE, state.version(), page, through));
+            proposed.add(new Command.IndexExpiries(TABLE, state.version(), page, through, null));
         }
 
         private void sweep() {

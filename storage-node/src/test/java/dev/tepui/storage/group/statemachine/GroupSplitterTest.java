@@ -130,7 +130,7 @@ class GroupSplitterTest {
         Attempt attempt = new Attempt(new UUID(5, 5), 0);
         Request request = new Request(new UUID(1, 1), 2, 0, attempt, Machines.put(UPPER, Machines.item(9), true));
         Reply written = parent.apply(request);
-        Request plain = new Request(new UUID(1, 2), 2, 0, Machines.put(UPPER, Machines.item(4), true));
+        Request plain = new Request(new UUID(1, 2), 2, 0, null, Machines.put(UPPER, Machines.item(4), true));
         Reply alsoWritten = parent.apply(plain);
 
         parent.apply(SPLIT);
@@ -152,7 +152,7 @@ class GroupSplitterTest {
         }
         assertThat(parent.apply(PREPARE)).isInstanceOf(Reply.Rejected.class);
         assertThat(parent.apply(PREPARE)).isEqualTo(new Reply.Done());
-        Request late = new Request(new UUID(0, 1), 2, 0, Machines.put(UPPER, Machines.item(9), true));
+        Request late = new Request(new UUID(0, 1), 2, 0, null, Machines.put(UPPER, Machines.item(9), true));
         Reply written = parent.apply(late);
 
         parent.apply(SPLIT);
@@ -210,7 +210,7 @@ class GroupSplitterTest {
         assertThat(parent.apply(prepare(new UUID(0, 2), UPPER)))
                 .isEqualTo(new Reply.Prepared(Reply.Prepared.Stage.REFUSED, List.of(new Reply.TransactionConflict())));
         assertThat(new Machines(open(store, 0)).apply(SPLIT)).isInstanceOf(Reply.Rejected.class);
-        assertThat(parent.applyAt(9, new Request(new UUID(9, 9), 3, 0, new Command.FinishTransaction(first, true))))
+        assertThat(parent.applyAt(9, new Request(new UUID(9, 9), 3, 0, null, new Command.FinishTransaction(first, true))))
                 .isEqualTo(new Reply.Done());
         assertThat(parent.apply(SPLIT)).isInstanceOf(Reply.SplitAt.class);
         assertThat(parent.apply(prepare(new UUID(0, 3), LOWER)))
@@ -224,13 +224,13 @@ class GroupSplitterTest {
     @Test
     void shouldNotBlockTransactionsIndefinitelyWhileOneIsStuck() {
         parent.apply(prepare(new UUID(0, 1), LOWER));
-        parent.apply(new Request(new UUID(8, 1), 0, 10_000, SPLIT));
+        parent.apply(new Request(new UUID(8, 1), 0, 10_000, null, SPLIT));
 
-        assertThat(parent.apply(new Request(new UUID(8, 2), 0, 10_100, prepare(new UUID(0, 2), UPPER))))
+        assertThat(parent.apply(new Request(new UUID(8, 2), 0, 10_100, null, prepare(new UUID(0, 2), UPPER))))
                 .extracting("stage")
                 .isEqualTo(Reply.Prepared.Stage.REFUSED);
-        parent.apply(new Request(new UUID(8, 3), 0, 10_500, SPLIT));
-        assertThat(parent.apply(new Request(new UUID(8, 4), 0, 10_600, prepare(new UUID(0, 2), UPPER))))
+        parent.apply(new Request(new UUID(8, 3), 0, 10_500, null, SPLIT));
+        assertThat(parent.apply(new Request(new UUID(8, 4), 0, 10_600, null, prepare(new UUID(0, 2), UPPER))))
                 .extracting("stage")
                 .isEqualTo(Reply.Prepared.Stage.READY);
     }
@@ -274,9 +274,9 @@ class GroupSplitterTest {
     void shouldLeaveTheChangesBeforeTheSplitToTheParent() {
         Capture.Spec ended = new Capture.Spec("stream", new Images(false, true), Capture.Use.READ);
         Capture.Spec sink = new Capture.Spec("sink", new Images(false, true), Capture.Use.DELIVER);
-        parent.apply(new Command.CaptureTable(TABLE, 1, List.of(ended, sink)));
+        parent.apply(new Command.CaptureTable(TABLE, 1, List.of(ended, sink), null));
         parent.apply(Machines.put(UPPER, Machines.item(3)));
-        parent.apply(new Command.CaptureTable(TABLE, 2, List.of(sink)));
+        parent.apply(new Command.CaptureTable(TABLE, 2, List.of(sink), null));
 
         parent.apply(SPLIT);
 

@@ -61,7 +61,7 @@ class IndexesOfTablesTest {
                 .map(name -> now().consumers().indexes().find(name).number())
                 .toList();
         assertThat(numbers).doesNotContain(first).doesNotHaveDuplicates();
-        Reply other = group.apply(new Command.DeclareTable(Machines.definition("other", false), null, "id-2", 5));
+        Reply other = group.apply(new Command.DeclareTable(Machines.definition("other", false), null, null, "id-2", 5));
         assertThat(((Reply.TableIs) other).table().number()).isGreaterThan(numbers.get(0));
     }
 
@@ -168,7 +168,7 @@ class IndexesOfTablesTest {
                 plain.billingMode(),
                 plain.provisionedThroughput(),
                 plain.options());
-        return group.apply(new Command.DeclareTable(definition, "resource", "id", 1_000));
+        return group.apply(new Command.DeclareTable(definition, null, "resource", "id", 1_000));
     }
 
     private void complete() {

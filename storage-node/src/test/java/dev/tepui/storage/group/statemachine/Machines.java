@@ -35,7 +35,7 @@ public final class Machines {
 
     /** Applies the command with a new request id. */
     public Reply apply(Command command) {
-        return apply(new Request(UUID.randomUUID(), index, index + 1, command));
+        return apply(new Request(UUID.randomUUID(), index, index + 1, null, command));
     }
 
     public Reply apply(Request request) {

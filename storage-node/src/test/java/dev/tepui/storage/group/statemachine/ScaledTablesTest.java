@@ -49,7 +49,7 @@ class ScaledTablesTest {
                 BillingMode.PROVISIONED,
                 new Throughput(reads, writes),
                 base.options());
-        return new Command.DeclareTable(definition, "resource", "id", 1_000);
+        return new Command.DeclareTable(definition, null, "resource", "id", 1_000);
     }
 
     private static ScalableTarget declared(ScalableDimension of, Declared range) {
@@ -159,7 +159,7 @@ class ScaledTablesTest {
     void shouldNotScaleATableOwnedByAnotherResource() {
         declare(manifest(20, 10));
         Command.DeclareTable foreign =
-                new Command.DeclareTable(manifest(20, 10).definition(), "other", "another id", 2_000);
+                new Command.DeclareTable(manifest(20, 10).definition(), null, "other", "another id", 2_000);
 
         assertThat(group.apply(new Command.DeclareScaledTable(foreign, List.of(declared(WRITES, RANGE)))))
                 .isInstanceOf(Reply.Rejected.class);

@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.statemachine;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -7,7 +8,6 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;
@@ -40,7 +40,7 @@ class SinksOfTablesTest {
         settle();
         Table before = now();
 
-        group.apply(new Command.DeclareTable(Machines.definition("orders", true), "resource", "id", 2_000));
+        group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "id", 2_000));
 
         assertThat(now().definition()).isNotEqualTo(before.definition());
         assertThat(now().consumers()).isEqualTo(before.consumers());
@@ -114,7 +114,7 @@ class SinksOfTablesTest {
 
     @Test
     void shouldKeepThePositionsOfRenamedSinks() {
-        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since()));
+        group.apply(new Command.RaiseVersion(PoolVersion.NEWEST));
         declare(sink("shop", "http://shop"), keysOnly("keys"), sink("audit", "http://audit"));
         settle();
         List<String> captures = capturesOf("shop", "keys", "audit");
@@ -127,7 +127,7 @@ class SinksOfTablesTest {
 
     @Test
     void shouldUpdateGroupsWhenARenamedSinkNeedsOtherImages() {
-        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since()));
+        group.apply(new Command.RaiseVersion(PoolVersion.NEWEST));
         declare(sink("shop", "http://shop"));
         settle();
         List<String> captures = capturesOf("shop");
@@ -142,7 +142,7 @@ class SinksOfTablesTest {
     /** Members of the previous release apply the same entry, and must reach the same state. */
     @Test
     void shouldReplaceARenamedSinkUntilThePoolIsUpgraded() {
-        group.apply(new Command.RaiseVersion(PoolFeature.SINK_RENAMES.since() - 1));
+        group.apply(new Command.RaiseVersion(PoolVersion.PREVIOUS));
         declare(sink("shop", "http://shop"));
         settle();
         List<String> captures = capturesOf("shop");
@@ -163,7 +163,7 @@ class SinksOfTablesTest {
                 name,
                 new StreamSink.Endpoint("http://shop", 10, null),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY, false),
                 new StreamSink.RetryPolicy(-1, -1));
     }
 
@@ -195,7 +195,7 @@ class SinksOfTablesTest {
                 name,
                 new StreamSink.Endpoint(url, 10, null),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES, false),
                 new StreamSink.RetryPolicy(-1, -1));
     }
 }

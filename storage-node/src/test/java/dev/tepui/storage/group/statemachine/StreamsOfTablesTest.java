@@ -119,7 +119,7 @@ class StreamsOfTablesTest {
 
     private Table declared(String name, StreamSpecification stream) {
         TableDefinition definition = Machines.definition(name, TableDefinition.Options.NONE.withStream(stream));
-        Reply reply = group.apply(new Command.DeclareTable(definition, "resource", "id", 1_000));
+        Reply reply = group.apply(new Command.DeclareTable(definition, null, "resource", "id", 1_000));
         return ((Reply.TableIs) reply).table();
     }
 

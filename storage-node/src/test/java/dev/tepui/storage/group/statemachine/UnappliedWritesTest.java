@@ -32,7 +32,7 @@ class UnappliedWritesTest {
     private long applied;
 
     private static byte[] entry(Command command) {
-        return CommandCodec.encode(new Request(new UUID(1, 2), 0, 0, command));
+        return CommandCodec.encode(new Request(new UUID(1, 2), 0, 0, null, command));
     }
 
     private static byte[] put(ItemKey key) {

@@ -128,7 +128,7 @@ class VectorSearchPropertyTest {
         }
 
         private void apply(int group, Command command) {
-            Request request = new Request(new UUID(0, ++changes), 0, changes, command);
+            Request request = new Request(new UUID(0, ++changes), 0, changes, null, command);
             assertThat(others.get(group).apply(request))
                     .isEqualTo(groups.get(group).apply(request));
         }

@@ -319,9 +319,7 @@ class HnswCacheTest {
         KeyRing ring = KeyRing.open(keys, secret.directory()).orElseThrow();
         assertThat(member.restart(directory, ring)).isZero();
         original.attach(directory, ring);
-        assertThat(directory).as("plaintext is deleted, and none is written").isEmptyDirectory();
 
-        ring.activate();
         original.save();
         assertThat(DataKey.isSealed(Files.readAllBytes(files(directory).getFirst())))
                 .isTrue();

@@ -79,7 +79,7 @@ final class ArchiveMessages {
                         List.of(new ReadReply.PreparedPart(id, 4, List.of(4, 11))),
                         List.of(
                                 new ReadReply.Commitment(id, List.of(4, 11), MILLIS),
-                                new ReadReply.Commitment(id, List.of(4, 11)))));
+                                new ReadReply.Commitment(id, List.of(4, 11), 0))));
         all.put("read-get-time", new Read.GetTime(256));
         all.put("read-get-archives", new Read.GetArchives(7));
         all.put("read-reply-time-is", new ReadReply.TimeIs(300, MILLIS, List.of(new UUID(1, 2))));

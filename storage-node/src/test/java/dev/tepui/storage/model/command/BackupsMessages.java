@@ -77,11 +77,7 @@ final class BackupsMessages {
         all.put(
                 "request-begin-backup-of-nobody",
                 request(new Command.BeginBackup("b1", "nightly", "orders", ARCHIVE, null, MILLIS)));
-        Archive split = new Archive(
-                "pool",
-                "an-id",
-                "backup-b1",
-                GroupLayout.of(
+        Archive split = new Archive("pool", "an-id", "backup-b1", GroupLayout.of(
                         3,
                         List.of(
                                 new GroupLayout.Split(1, 3, 0x8000, 1L << 40, MILLIS),
@@ -105,7 +101,7 @@ final class BackupsMessages {
                 "request-begin-restore",
                 request(new Command.BeginJob(
                         job(restore, Job.Status.RUNNING, 0, null),
-                        new Command.DeclareTable(RECOVERABLE, "a-resource", "an-id", MILLIS))));
+                        new Command.DeclareTable(RECOVERABLE, null, "a-resource", "an-id", MILLIS))));
         all.put("request-begin-export", request(new Command.BeginJob(job(export, Job.Status.RUNNING, 0, null), null)));
         all.put("request-finish-part", request(new Command.FinishPart("j1", 300, COUNTS)));
         all.put("request-finish-job", request(new Command.FinishJob("j1", null, MILLIS)));

@@ -115,14 +115,14 @@ class CommandCodecTest {
             "shop",
             new StreamSink.Endpoint("https://shop.example/changes", 10, null),
             100,
-            new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES),
+            new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES, false),
             new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED));
 
     private static final StreamSink TO_AUDIT = new StreamSink(
             "audit",
             new StreamSink.Endpoint("http://audit", 3, "http://letters"),
             1,
-            new StreamSink.Selection(Set.of(Change.Kind.REMOVE), ViewType.KEYS_ONLY),
+            new StreamSink.Selection(Set.of(Change.Kind.REMOVE), ViewType.KEYS_ONLY, false),
             new StreamSink.RetryPolicy(5, 604_800));
 
     private static final TableDefinition FULL = new TableDefinition(
@@ -200,25 +200,9 @@ class CommandCodecTest {
                             new Projection(ProjectionType.ALL, List.of()))),
             10L << 30);
 
-    private static final Change INSERT = new Change(
-            new Position(300, 2),
-            1_764_000_000_125L,
-            Change.Kind.INSERT,
-            Change.Cause.CLIENT,
-            0xABCD,
-            bytes(1, 2, 3),
-            null,
-            bytes(9, 8));
+    private static final Change INSERT = new Change(new Position(300, 2), 1_764_000_000_125L, Change.Kind.INSERT, Change.Cause.CLIENT, 0xABCD, bytes(1, 2, 3), null, bytes(9, 8), 0);
 
-    private static final Change REMOVE = new Change(
-            new Position(301, 0),
-            1_764_000_000_124L,
-            Change.Kind.REMOVE,
-            Change.Cause.EXPIRY,
-            0xABCD,
-            bytes(1, 2, 3),
-            bytes(9, 8),
-            null);
+    private static final Change REMOVE = new Change(new Position(301, 0), 1_764_000_000_124L, Change.Kind.REMOVE, Change.Cause.EXPIRY, 0xABCD, bytes(1, 2, 3), bytes(9, 8), null, 0);
 
     private static final Captures CAPTURES = new Captures(
             3,
@@ -273,8 +257,8 @@ class CommandCodecTest {
                 "request-update-item-by-service-rules",
                 request(new Command.UpdateItem(PLAIN_WRITE.withRules(ItemRules.SERVICE), bytes(7), UPDATE)));
         all.put("request-drop-table", request(new Command.DropTable(7, 3)));
-        all.put("request-declare-table", request(new Command.DeclareTable(FULL, "a-resource", "an-id", 12345)));
-        all.put("request-declare-plain-table", request(new Command.DeclareTable(PLAIN, null, "an-id", 12345)));
+        all.put("request-declare-table", request(new Command.DeclareTable(FULL, null, "a-resource", "an-id", 12345)));
+        all.put("request-declare-plain-table", request(new Command.DeclareTable(PLAIN, null, null, "an-id", 12345)));
         all.put(
                 "request-declare-table-with-sinks",
                 request(new Command.DeclareTable(PLAIN, List.of(TO_SHOP, TO_AUDIT), "a-resource", "an-id", 12345)));
@@ -294,21 +278,17 @@ class CommandCodecTest {
     private static void addChangeLog(Map<String, Object> all) {
         all.put(
                 "request-capture-table",
-                request(new Command.CaptureTable(
-                        7,
-                        3,
-                        List.of(
+                request(new Command.CaptureTable(7, 3, List.of(
                                 new Capture.Spec("stream", new Images(true, false), Capture.Use.READ),
-                                new Capture.Spec("index", Images.NONE, Capture.Use.READ)))));
+                                new Capture.Spec("index", Images.NONE, Capture.Use.READ)), null)));
         all.put("request-trim-changes", request(new Command.TrimChanges(7, new Position(300, 2))));
         all.put("request-pass-changes", request(new Command.PassChanges(7, "index 17", new Position(300, 2))));
         all.put(
                 "request-record-items",
-                request(new Command.RecordItems(
-                        7, "index 17", bytes(1), List.of(bytes(1, 2), bytes(1, 3)), bytes(1, 4))));
+                request(new Command.RecordItems(7, "index 17", bytes(1), List.of(bytes(1, 2), bytes(1, 3)), bytes(1, 4), Command.RecordItems.UNLIMITED)));
         all.put("request-bounded-rules", request(new Command.DeleteItem(PLAIN_WRITE.withRules(ItemRules.BOUNDED))));
         all.put("request-record-limited", request(new Command.RecordItems(7, "i", bytes(), List.of(), null, 300)));
-        all.put("request-record-last-items", request(new Command.RecordItems(7, "index 17", bytes(), List.of(), null)));
+        all.put("request-record-last-items", request(new Command.RecordItems(7, "index 17", bytes(), List.of(), null, Command.RecordItems.UNLIMITED)));
         all.put(
                 "request-change-index",
                 request(new Command.ChangeIndex(
@@ -325,8 +305,8 @@ class CommandCodecTest {
         all.put("request-set-no-time-to-live", request(new Command.SetTimeToLive(7, 4, null)));
         all.put(
                 "request-index-expiries",
-                request(new Command.IndexExpiries(7, 3, List.of(bytes(1, 2, 3), bytes(1, 2, 4)), bytes(1, 3))));
-        all.put("request-index-last-expiries", request(new Command.IndexExpiries(7, 3, List.of(), null)));
+                request(new Command.IndexExpiries(7, 3, List.of(bytes(1, 2, 3), bytes(1, 2, 4)), bytes(1, 3), null)));
+        all.put("request-index-last-expiries", request(new Command.IndexExpiries(7, 3, List.of(), null, null)));
         all.put(
                 "request-delete-expired",
                 request(new Command.DeleteExpired(7, 1_764_000_000L, List.of(bytes(1, 2, 3)), INDEXES)));
@@ -387,7 +367,7 @@ class CommandCodecTest {
         all.put("read-reply-statistics-are", new ReadReply.StatisticsAre(3, 4096));
         all.put(
                 "read-reply-changes-are",
-                new ReadReply.ChangesAre(List.of(INSERT, REMOVE), Position.endOf(400), CAPTURES));
+                new ReadReply.ChangesAre(List.of(INSERT, REMOVE), Position.endOf(400), CAPTURES, 0));
         all.put("read-reply-captures-are", new ReadReply.CapturesAre(CAPTURES, 500));
         all.put("read-reply-no-such-table", new ReadReply.NoSuchTable());
     }
@@ -460,7 +440,7 @@ class CommandCodecTest {
     }
 
     static Request request(Command command) {
-        return new Request(ID, 300, 1_700_000_000_000L, command);
+        return new Request(ID, 300, 1_700_000_000_000L, null, command);
     }
 
     static Bytes bytes(int... values) {

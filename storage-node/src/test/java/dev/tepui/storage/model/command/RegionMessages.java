@@ -1,5 +1,6 @@
 package dev.tepui.storage.model.command;
 
+import dev.tepui.storage.model.region.ContentDigest;
 import static dev.tepui.storage.model.command.CommandCodecTest.FULL_WRITE;
 import static dev.tepui.storage.model.command.CommandCodecTest.bytes;
 import static dev.tepui.storage.model.command.CommandCodecTest.request;
@@ -44,8 +45,6 @@ final class RegionMessages {
         all.put("reply-replicated", new Reply.Replicated(List.of(2, 300), 4, 5));
         all.put("read-get-versions", new Read.GetVersions(7, List.of(bytes(1, 2, 3), bytes(4, 5)), 1 << 20));
         all.put("read-get-places", new Read.GetPlaces(7, bytes(1, 2, 3), 1_000));
-        all.put("read-get-stamps", new Read.GetStamps(7, List.of(bytes(1, 2, 3), bytes(4, 5))));
-        all.put("read-reply-stamps-are", new ReadReply.StampsAre(Arrays.asList(STAMP, null)));
         all.put(
                 "read-reply-versions-are",
                 new ReadReply.VersionsAre(Arrays.asList(item, null, deletion), List.of(true, false, false)));
@@ -53,8 +52,8 @@ final class RegionMessages {
                 "read-reply-places-are",
                 new ReadReply.PlacesAre(
                         List.of(
-                                new ReadReply.StampedPlace(bytes(1, 2, 3), STAMP, 0),
-                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L)),
+                                new ReadReply.StampedPlace(bytes(1, 2, 3), STAMP, 0, ContentDigest.NONE),
+                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
                         bytes(1, 2, 4)));
         all.put("read-get-places-with-digests", new Read.GetPlacesWithDigests(7, bytes(1, 2, 3), 1_000, 1 << 20));
         all.put("read-get-digests", new Read.GetDigests(7, List.of(bytes(1, 2, 3), bytes(4, 5))));
@@ -63,7 +62,7 @@ final class RegionMessages {
                 new ReadReply.PlacesAre(
                         List.of(
                                 new ReadReply.StampedPlace(bytes(1, 2, 3), STAMP, 0, -3),
-                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L)),
+                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
                         null));
         all.put("read-reply-last-places", new ReadReply.PlacesAre(List.of(), null));
     }

@@ -61,6 +61,6 @@ final class ReplicaJoinMessages {
     }
 
     private static Request declare(TableDefinition definition) {
-        return request(new Command.DeclareTable(definition, "a-resource", "an-id", 1));
+        return request(new Command.DeclareTable(definition, null, "a-resource", "an-id", 1));
     }
 }

@@ -55,7 +55,7 @@ final class SplitMessages {
         all.put(
                 "request-declare-scaled-table",
                 request(new Command.DeclareScaledTable(
-                        new Command.DeclareTable(CommandCodecTest.PLAIN, "uid", "id", 1_764_000_000_000L),
+                        new Command.DeclareTable(CommandCodecTest.PLAIN, null, "uid", "id", 1_764_000_000_000L),
                         List.of(ScalableTarget.declared(
                                 units, new ScalableTarget.Declared(5, 500, 70), "0c3a9d7e", 1_764_000_000_000L)))));
         all.put("request-set-quotas", request(new Command.SetQuotas(new Quotas(0, 1000, 20_000, 5000))));

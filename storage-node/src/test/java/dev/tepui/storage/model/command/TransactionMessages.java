@@ -45,7 +45,6 @@ final class TransactionMessages {
                 new Read.TryTransaction(
                         new Transaction(id, 4, List.of(4, 11), 300, null), List.of(new Command.CheckItem(FULL_WRITE))));
         all.put("read-reply-tried", new ReadReply.Tried(new Reply.Decided(false)));
-        all.put("read-get-token", new Read.GetToken(token));
         all.put("read-try-token", new Read.TryToken(token, 4));
         all.put("read-reply-token-tried", new ReadReply.TokenTried(List.of(4, 11)));
         all.put(
@@ -74,6 +73,6 @@ final class TransactionMessages {
                 "read-reply-transactions-are",
                 new ReadReply.TransactionsAre(
                         List.of(new ReadReply.PreparedPart(id, 4, List.of(4, 11))),
-                        List.of(new ReadReply.Commitment(id, List.of(4, 11)))));
+                        List.of(new ReadReply.Commitment(id, List.of(4, 11), 0))));
     }
 }

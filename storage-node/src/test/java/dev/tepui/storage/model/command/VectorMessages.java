@@ -93,7 +93,7 @@ final class VectorMessages {
     }
 
     private static Request declare(TableDefinition definition) {
-        return request(new Command.DeclareTable(definition, "a-resource", "an-id", 1));
+        return request(new Command.DeclareTable(definition, null, "a-resource", "an-id", 1));
     }
 
     private static Request change(IndexChange index) {

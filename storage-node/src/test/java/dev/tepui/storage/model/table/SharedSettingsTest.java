@@ -139,7 +139,6 @@ class SharedSettingsTest {
                         new VersionTimestamp(100, 0, HERE), SharedSettings.of(table(null, "expires", "a", "b"))));
     }
 
-    /** A region that does not support vector indexes yet must not remove them from the other regions. */
     @Test
     void shouldKeepVectorIndexesThatAreUnspecified() {
         TableDefinition plain = table(null, null, "a");
@@ -147,10 +146,8 @@ class SharedSettingsTest {
         SharedSettings older = SharedSettings.of(table(null, "expires", "a"));
 
         assertThat(with.nextChangeTowards(older).indexes()).isEmpty();
-        assertThat(older.orVectorsOf(with).differencesTo(with)).containsExactly("time to live");
         SharedSettings none = SharedSettings.of(withVectors(plain));
         assertThat(with.nextChangeTowards(none).indexes()).containsExactly(new IndexChange.DeleteVectors("v"));
-        assertThat(none.orVectorsOf(with)).isEqualTo(none);
     }
 
     @Test

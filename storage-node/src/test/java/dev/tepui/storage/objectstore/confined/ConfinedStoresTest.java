@@ -53,7 +53,6 @@ class ConfinedStoresTest {
                         directory.resolve("keys"),
                         new PoolSecret(directory.resolve("secret")).with(1).directory())
                 .orElseThrow();
-        ring.activate();
         ObjectStores plain = new DirectoryStores(volume, "store/other/prefix/hr/default");
         backUp(new EncryptedStores(
                 plain, new ObjectKeys(plain.ofPool(), ring, () -> Optional.of("id"), () -> PoolVersion.NEWEST)));

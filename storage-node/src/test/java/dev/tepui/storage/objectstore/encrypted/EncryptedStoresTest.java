@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.encryption.PoolSecret;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStoreException;
@@ -47,7 +46,6 @@ class EncryptedStoresTest {
 
         Member(String name, String pool, PoolSecret secret) {
             ring = KeyRing.open(root.resolve(name), secret.directory()).orElseThrow();
-            ring.activate();
             keys = new ObjectKeys(bucket, ring, () -> Optional.of(pool), () -> poolVersion);
             store = new EncryptedStore(bucket, keys);
         }
@@ -167,7 +165,7 @@ class EncryptedStoresTest {
     /** Members of pool version 15 read only the object with the name of the key. */
     @Test
     void shouldRotateALockedKeyOnlyWhenAllMembersReadSupplements() {
-        poolVersion = PoolFeature.KEY_SUPPLEMENTS.since() - 1;
+        poolVersion = PoolVersion.PREVIOUS;
         Member one = member("a");
         one.store.put(NAME, MARKER.getBytes(UTF_8));
         List<String> names = objects.names();
@@ -187,7 +185,7 @@ class EncryptedStoresTest {
 
     @Test
     void shouldNotTakeTheLockOfItsKeyForThatOfTheObject() throws IOException {
-        poolVersion = PoolFeature.KEY_SUPPLEMENTS.since() - 1;
+        poolVersion = PoolVersion.PREVIOUS;
         bucket = new LockedStore(objects);
         Member one = member("a");
 

@@ -67,7 +67,7 @@ final class SimulatedListeners implements Listeners {
                     RequestAdmission admission = api.dispatcher()
                             .requireAdmission(
                                     call, RequestOrigin.REMOTE, new Timeline(endpoints.scheduler()::nowNanos));
-                    api.dispatcher().identify(call, invocation);
+                    call.setInvocation(invocation);
                     return check.permit(call, entry)
                             .thenCompose(permitted ->
                                     onHit == null ? execute(entry, call) : executeWithCache(entry, call, onHit))

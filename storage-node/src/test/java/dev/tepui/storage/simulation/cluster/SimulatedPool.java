@@ -7,7 +7,6 @@ import dev.tepui.admin.TenantEntry;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.pool.PoolVersion;
-import dev.tepui.storage.pool.control.catalogue.UpgradeGate;
 import dev.tepui.storage.simulation.consensus.SimulatedGroups;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -61,7 +60,7 @@ public final class SimulatedPool {
         if (command instanceof Command.RecordComparison(var state)) {
             integrity.checkProposal(state);
         }
-        if (UpgradeGate.rejection(command, supportedVersion) != null) {
+        if (supportedVersion < RequiredVersion.of(command)) {
             world.loop.fail(new AssertionError("pool version " + supportedVersion + " does not allow " + command));
         }
         world.loop.faultPoints().pass(command.getClass().getSimpleName());
@@ -79,9 +78,11 @@ public final class SimulatedPool {
                     "the bootstrap",
                     () -> member.admin("POST", "/v1/form", form).isSuccess());
         }
-        place(cells());
-        awaitReady();
-        awaitVersion(world.setup.poolVersion());
+        if (world.setup.poolVersion() >= PoolVersion.PREVIOUS) {
+place(cells());
+awaitReady();
+}
+awaitVersion(world.setup.poolVersion());
     }
 
     /** Waits until all members know that the pool has at least this version. */
@@ -191,6 +192,14 @@ public final class SimulatedPool {
         String body = "{\"members\": \"%s\", \"cells\": %d, \"replaces\": \"%s\"}".formatted(to, cells(), from);
         world.await(
                 "the change " + body, () -> change("PUT", "/v1/members", body).isSuccess());
+    }
+
+    /** Restarts all members together, after which they report the newest pool version. */
+    public void upgradeTogether() {
+        members.forEach(SimulatedMember::stop);
+        members.forEach(member -> groups.reportVersion(member.address(), PoolVersion.NEWEST));
+        members.forEach(SimulatedMember::start);
+        awaitReady();
     }
 
     /** A lagging member may still report the placement from before the change. */

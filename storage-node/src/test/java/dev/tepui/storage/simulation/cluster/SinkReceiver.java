@@ -77,17 +77,16 @@ public final class SinkReceiver {
         URI url = URI.create(post.url());
         SinkHandler handler = handler(url.getHost().replace(".sinks", ""));
         if (handler.isDown || process.loop().chance(failingShare)) {
-            return new Poster.Response(503, null);
+            return new Poster.Response(503, null, null, new Bytes(new byte[0]));
         }
         JsonNode body = Response.parse(post.body());
         if (body.has("Records")) {
             byte[] response = handler.invoke(body);
             return response == null
-                    ? new Poster.Response(500, null)
+                    ? new Poster.Response(500, null, null, new Bytes(new byte[0]))
                     : new Poster.Response(200, null, null, new Bytes(response));
         }
-        return new Poster.Response(
-                handler.accept(body.findParents("data"), url.getPath().equals("/letters")), null);
+        return new Poster.Response(handler.accept(body.findParents("data"), url.getPath().equals("/letters")), null, null, new Bytes(new byte[0]));
     }
 
     void startInstances(SimulatedProcess member, RuntimeApiServer.Parts functions) {

@@ -226,7 +226,7 @@ final class LeaderTerm {
         }
         while (!proposals.isEmpty() && proposals.firstKey() <= upTo) {
             long index = proposals.firstKey();
-            proposals.remove(index).complete(new Replica.Applied(index, byIndex.get(index)));
+            proposals.remove(index).complete(new Replica.Applied(index, byIndex.get(index), 0));
         }
         if (upTo >= changeIndex && !members.voters().containsKey(self.address) && !ended.isDone()) {
             self.stepDown();

@@ -55,7 +55,7 @@ public final class LoggedGroup {
 
     /** Wraps a command in a request as a client would now. */
     public Request request(Command command, long atMillis) {
-        return new Request(new UUID(random.nextLong(), random.nextLong()), last(), atMillis, command);
+        return new Request(new UUID(random.nextLong(), random.nextLong()), last(), atMillis, null, command);
     }
 
     /** Appends and applies a request, which may be a duplicate. */

@@ -1,5 +1,6 @@
 package dev.tepui.storage.simulation.globaltable;
 
+import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.region.ItemVersionSummary;
 import dev.tepui.storage.model.region.TombstoneWatermark;
@@ -120,7 +121,7 @@ final class RegionTable {
     }
 
     static ItemVersionSummary known(int key, Version version) {
-        return new ItemVersionSummary(keyOf(key), version.stamp(), version.exists());
+        return new ItemVersionSummary(keyOf(key), version.stamp(), version.exists(), ContentDigest.NONE);
     }
 
     /** Returns the version timestamp of an item or its tombstone; null if there is neither. */

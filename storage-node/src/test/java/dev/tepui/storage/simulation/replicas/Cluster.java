@@ -347,10 +347,10 @@ final class Cluster {
                     ? null
                     : logs.get(group).model().givenTo(claim.token().hash());
             if (owner != null) {
-                assertThat(node.group(group).respond(new Read.GetToken(claim.token())))
+                assertThat(node.group(group).respond(new Read.TryToken(claim.token(), 0)))
                         .isEqualTo(new ReadReply.Moved(owner));
             } else if (claim != null) {
-                assertThat(node.group(group).respond(new Read.GetToken(claim.token())))
+                assertThat(node.group(group).respond(new Read.TryToken(claim.token(), 0)))
                         .isEqualTo(new ReadReply.TokenIs(new ReadReply.UsedToken(
                                 claim.transaction(),
                                 claim.coordinator(),

@@ -70,7 +70,7 @@ final class GroupLog {
             next();
             Model other = model.split(upper, index);
             Request request =
-                    new Request(id(), base(), index * 10, new Command.SplitGroup(child, firstHash, List.of("voter")));
+                    new Request(id(), base(), index * 10, null, new Command.SplitGroup(child, firstHash, List.of("voter")));
             Reply reply = other == null
                     ? new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "transactions are in progress")
                     : new Reply.SplitAt(index, index * 10);
@@ -91,8 +91,7 @@ final class GroupLog {
             extend(random.nextInt(4));
             for (UUID transaction : List.copyOf(model.transactions().prepared())) {
                 next();
-                add(new Request(
-                        id(), base(), index * 10, new Command.FinishTransaction(transaction, random.nextBoolean())));
+                add(new Request(id(), base(), index * 10, null, new Command.FinishTransaction(transaction, random.nextBoolean())));
             }
         }
     }

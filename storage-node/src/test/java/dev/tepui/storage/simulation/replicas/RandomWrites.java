@@ -123,7 +123,7 @@ final class RandomWrites {
                 .map(capture -> new Capture.Spec(
                         capture.getKey(), new Images(random.nextBoolean(), random.nextBoolean()), capture.getValue()))
                 .toList();
-        return new Command.CaptureTable(table, random.nextInt(3) == 0 ? random.nextLong(index) : index, wishes);
+        return new Command.CaptureTable(table, random.nextInt(3) == 0 ? random.nextLong(index) : index, wishes, null);
     }
 
     /** Starts at the beginning or at a plausible position, with items that may exist. */
@@ -135,7 +135,7 @@ final class RandomWrites {
         Bytes through = random.nextInt(4) == 0 ? null : new Bytes(new byte[] {1, (byte) random.nextInt(2)});
         Bytes after =
                 random.nextBoolean() ? new Bytes(new byte[0]) : new Bytes(new byte[] {1, (byte) random.nextInt(2)});
-        return new Command.RecordItems(table, "index", after, places, through);
+        return new Command.RecordItems(table, "index", after, places, through, Command.RecordItems.UNLIMITED);
     }
 
     private Bytes place() {
@@ -178,7 +178,7 @@ final class RandomWrites {
             case 2, 3, 4 -> {
                 List<Bytes> positions = positions(table, indexed);
                 Bytes through = positions.isEmpty() || random.nextInt(3) == 0 ? null : positions.getLast();
-                yield new Command.IndexExpiries(table, version, positions, through);
+                yield new Command.IndexExpiries(table, version, positions, through, null);
             }
             default ->
                 new Command.DeleteExpired(

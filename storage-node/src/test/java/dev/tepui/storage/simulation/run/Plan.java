@@ -1,6 +1,5 @@
 package dev.tepui.storage.simulation.run;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.workload.CachedReads;
@@ -56,9 +55,8 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
         return new Plan(seed, random.nextInt(1, 4), millis, features, faults, List.of());
     }
 
-    /** An upgrade begins with the format version of a release. Half of the seeds archive every second. */
+    /** An upgrade begins with the format version of the previous release. Half of the seeds archive every second. */
     Setup setup() {
-        int released = seed % 3 == 0 ? PoolFeature.VECTOR_INDEXES.since() : PoolFeature.MIGRATION.since();
         Map<String, String> variables = new HashMap<>(seed % 2 == 0 ? Map.of() : Map.of("TEPUI_ARCHIVE_SECONDS", "1"));
         if (features.contains(Feature.CACHE)) {
             variables.put("TEPUI_ACCELERATOR", "true");
@@ -68,7 +66,7 @@ record Plan(long seed, int groups, int millis, Set<Feature> features, List<Fault
                 features.contains(Feature.REGIONS) ? 2 : 1,
                 1,
                 groups,
-                features.contains(Feature.UPGRADE) ? released : PoolVersion.NEWEST,
+                features.contains(Feature.UPGRADE) ? PoolVersion.PREVIOUS : PoolVersion.NEWEST,
                 variables,
                 features.contains(Feature.ACCOUNTS));
     }

@@ -3,8 +3,6 @@ package dev.tepui.storage.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Setup;
 import dev.tepui.storage.simulation.cluster.SimulatedMember;
 import dev.tepui.storage.simulation.cluster.SimulatedSource;
@@ -33,7 +31,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldApplyLateDeletionsAndReportForeignOnes() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             source.set("deleted", "late");
             source.set("deleted", null);
             source.expire("old");
@@ -55,7 +53,7 @@ class LateMigrationChangesTest {
     /** Deleting an absent item leaves no change for reverse replication. */
     @Test
     void shouldRollBackTheDeletionOfAnItemWhoseInsertHasNotArrived() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             declare(reversible("Source"));
             source.set("deleted", "late");
             declare(reversible("Target"));
@@ -74,7 +72,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldNotBlameAClientForALateChangeThatLostToANewerWrite() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             source.set("old", "late");
             cutOver();
             region.put("old", "newer").expecting();
@@ -93,7 +91,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldEndARemovedMigrationOnlyWhenLateChangesHaveCeased() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             source.set("old", "late");
             cutOver();
 
@@ -121,7 +119,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldAdviseTheEndOnlyWhenItNoLongerNeedsTheSource() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             cutOver();
             assertThat(awaitStatus("accepts writes")).doesNotContain(ADVICE_TO_END);
             declare(REMOVAL);
@@ -139,7 +137,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldNeedADecisionIfTheSourceIsDeletedTooEarly() {
-        whileRecordsAreWithheld(PoolVersion.NEWEST, () -> {
+        whileRecordsAreWithheld( () -> {
             cutOver();
             source.delete();
 
@@ -153,26 +151,8 @@ class LateMigrationChangesTest {
         });
     }
 
-    @Test
-    void shouldKeepTheMigrationUntilAllMembersCanDeferItsEnd() {
-        whileRecordsAreWithheld(PoolFeature.CUTOVER_TRACKING.since(), () -> {
-            source.set("old", "late");
-            cutOver();
-
-            declare(REMOVAL);
-            world.loop().pause(3_000);
-            source.releaseRecords();
-            world.loop().pause(3_000);
-
-            assertThat(region.items()).containsEntry("old", "late");
-            assertThat(status().has("removed"))
-                    .as("the operator must retry the removal")
-                    .isFalse();
-        });
-    }
-
-    private void whileRecordsAreWithheld(int poolVersion, Runnable script) {
-        Scripts.run(directory, new Setup(1, 1, 1, poolVersion, Map.of()), started -> {
+    private void whileRecordsAreWithheld( Runnable script) {
+        Scripts.run(directory, new Setup(1, Map.of()), started -> {
             world = started;
             region = new Region(world, world.pools().getFirst());
             source = world.source();

@@ -1,7 +1,7 @@
 package dev.tepui.storage.simulation.workload;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Ballast;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
@@ -34,7 +34,7 @@ final class ArchiveOutages implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.SKIPPED_BACKLOGS.since());
+        scenario.requireVersion(PoolVersion.NEWEST);
         long before = scenario.recovery.awaitRecoveryPoint(TABLE, 0);
         Set<String> acknowledgedBefore = ledger.acknowledged();
         scenario.repeat(this::interrupt);

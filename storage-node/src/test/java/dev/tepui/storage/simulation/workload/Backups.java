@@ -1,9 +1,9 @@
 package dev.tepui.storage.simulation.workload;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class Backups implements Workload {
     }
 
     private void backUpLedger() {
-        scenario.requireVersion(PoolFeature.BACKUP_UNDO_LOGS.since());
+        scenario.requireVersion(PoolVersion.NEWEST);
         ledger.addSome();
         Set<String> atRequest = ledger.acknowledged();
         String arn = scenario.recovery.beginBackup(LEDGER);

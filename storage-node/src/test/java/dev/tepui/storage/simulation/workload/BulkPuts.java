@@ -3,7 +3,6 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +30,6 @@ final class BulkPuts implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.CUTOVER_TRACKING.since());
         scenario.repeat(() -> {
             isRunning = true;
             String prefix = scenario.newId("bulk") + "/";

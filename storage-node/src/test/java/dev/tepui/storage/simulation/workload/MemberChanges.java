@@ -1,6 +1,5 @@
 package dev.tepui.storage.simulation.workload;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.EventLoop;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ final class MemberChanges implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.MEMBER_CHANGES.since());
         scenario.repeat(() -> scenario.changeMembers(() -> {
             if (loop.chance(0.4)) {
                 scenario.pool.replace(loop.pick(scenario.pool.members()), this::isReverted);

@@ -2,7 +2,6 @@ package dev.tepui.storage.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedSource;
 import dev.tepui.storage.simulation.history.Version;
@@ -33,7 +32,6 @@ final class Migration implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.CUTOVER_TRACKING.since());
         IntStream.range(0, KEYS).forEach(each -> writeSource());
         declare("Source");
         scenario.repeat(() -> {

@@ -2,7 +2,6 @@ package dev.tepui.storage.simulation.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.admin.TenantEntry;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.SimulatedAccount;
 import dev.tepui.storage.simulation.kernel.Situation;
@@ -23,7 +22,6 @@ final class Neighbours implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.TENANTS.since());
         Stream.of(SimulatedAccount.values())
                 .filter(account -> account != scenario.client.account())
                 .map(account -> scenario.loop.main().spawn("neighbour", () -> run(account)))

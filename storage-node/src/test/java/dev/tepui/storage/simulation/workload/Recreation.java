@@ -1,6 +1,5 @@
 package dev.tepui.storage.simulation.workload;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
 
@@ -18,7 +17,6 @@ final class Recreation implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.FENCES.since());
         scenario.repeat(() -> {
             scenario.createTable(new NewTable(TABLE));
             ledger.addSome();

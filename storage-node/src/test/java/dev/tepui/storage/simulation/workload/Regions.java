@@ -3,7 +3,6 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.Client;
 import dev.tepui.storage.simulation.cluster.Response;
 import dev.tepui.storage.simulation.cluster.SimulatedPool;
@@ -67,7 +66,6 @@ final class Regions implements Workload {
         }
         scenario.world.pools().forEach(pool -> pool.setLatency(scenario.loop.pick(LATENCIES_MILLIS)));
         CompletableFuture<Void> here = scenario.loop.main().spawn("writer", () -> write(scenario.client));
-        scenario.requireVersion(PoolFeature.DISASTER_RECOVERY.since());
         CompletableFuture<Void> shared = scenario.loop.main().spawn("replica", () -> {
             if (sharesItems) {
                 scenario.pauseRandomly();

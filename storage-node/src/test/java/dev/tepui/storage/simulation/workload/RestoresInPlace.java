@@ -1,7 +1,6 @@
 package dev.tepui.storage.simulation.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +26,6 @@ final class RestoresInPlace implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.DISASTER_RECOVERY.since());
         if (isGlobal) {
             scenario.tables.addReplica(TABLE, scenario.world.pools().getLast());
         }

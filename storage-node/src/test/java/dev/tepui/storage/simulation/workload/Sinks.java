@@ -3,7 +3,6 @@ package dev.tepui.storage.simulation.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.cluster.SinkHandler;
 import dev.tepui.storage.simulation.cluster.SinkReceiver;
 import dev.tepui.storage.simulation.kernel.EventLoop;
@@ -46,7 +45,6 @@ final class Sinks implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.MIGRATION.since());
         scenario.repeat(() -> {
             if (sinks.size() < SINKS_MAX && scenario.loop.chance(0.5)) {
                 add(scenario.newId(SNAPSHOT), ", 'initialSnapshot': true");

@@ -1,8 +1,8 @@
 package dev.tepui.storage.simulation.workload;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ final class UndoneDeletions implements Workload {
 
     @Override
     public void run() {
-        scenario.requireVersion(PoolFeature.UNDOABLE_DELETIONS.since());
+        scenario.requireVersion(PoolVersion.NEWEST);
         String table = scenario.newId("undone");
         scenario.createTable(new NewTable(table));
         scenario.tables.declareSinks(table, List.of("{'name': 'all', 'url': 'http://%s.sinks/'}".formatted(table)));

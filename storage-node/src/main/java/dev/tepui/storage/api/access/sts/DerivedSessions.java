@@ -9,8 +9,6 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -22,8 +20,7 @@ record DerivedSessions(
         SessionCredentials credentials,
         SessionChains chains,
         Roles roles,
-        LongSupplier epochMillis,
-        PoolVersion poolVersion) {
+        LongSupplier epochMillis) {
     /** Half of the limit for a request's headers. It bounds the policy, the tags and the chain together. */
     private static final int TOKEN_MAX_CHARACTERS = 8_192;
 
@@ -31,7 +28,7 @@ record DerivedSessions(
 
     /** Implements AssumeRole. Throws or fails with {@link StsException} or {@code ApiError}. */
     CompletionStage<Response> assumeRole(StsForm form, Caller caller, String sessionToken, String requestId) {
-        SessionRequest request = SessionRequest.of(form, AssumeRole.PARAMETERS, poolVersion.get());
+        SessionRequest request = SessionRequest.of(form, AssumeRole.PARAMETERS);
         long expiresMillis = epochMillis.getAsLong() + MILLIS * request.seconds();
         if (checksNothing()) {
             String body = StsResponses.assumedRole(
@@ -83,9 +80,6 @@ record DerivedSessions(
     }
 
     private Credentials begin(Principal who, String keyPrefix, Term term) {
-        if (!poolVersion.supports(PoolFeature.ROLE_SESSIONS)) {
-            throw new StsException(Code.INVALID_ACTION, PoolFeature.ROLE_SESSIONS.rejection());
-        }
         credentials.requireKey();
         return credentials.begin(who, keyPrefix, term);
     }

@@ -91,7 +91,7 @@ final class SessionCredentials implements Sessions {
     }
 
     /**
-     * Issues credentials for a ServiceAccount's own role, which members of all releases accept.
+     * Issues credentials for a ServiceAccount's own role.
      *
      * @param followsNamespace whether the client has left the choice of the account to the pool
      */
@@ -104,7 +104,6 @@ final class SessionCredentials implements Sessions {
                 .putString(who.session())
                 .putLong(term.expiresMillis())
                 .putOptionalString(who.sessionPolicy())
-                // Earlier releases neither write nor read this.
                 .putBoolean(followsNamespace && !who.account().isTenant());
         return seal(OF_WEB_IDENTITY, id, session, term);
     }

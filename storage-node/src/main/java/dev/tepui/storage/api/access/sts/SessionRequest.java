@@ -26,7 +26,7 @@ record SessionRequest(String roleArn, String name, long seconds, String policy) 
      *
      * @param others matches the names of the action's other parameters
      */
-    static SessionRequest of(StsForm form, Pattern others, int poolVersion) {
+    static SessionRequest of(StsForm form, Pattern others) {
         checkParameters(form, others);
         String role = form.required("RoleArn");
         String name = form.required("RoleSessionName");
@@ -35,7 +35,7 @@ record SessionRequest(String roleArn, String name, long seconds, String policy) 
                     "roleSessionName", "have 2 to 64 characters and satisfy regular expression pattern: [\\w+=,.@-]*");
         }
         long seconds = form.number("DurationSeconds", SESSION_MAX_SECONDS, DURATION_MIN_SECONDS, DURATION_MAX_SECONDS);
-        return new SessionRequest(role, name, seconds, policy(form, poolVersion));
+        return new SessionRequest(role, name, seconds, policy(form));
     }
 
     private static void checkParameters(StsForm form, Pattern others) {
@@ -52,7 +52,7 @@ record SessionRequest(String roleArn, String name, long seconds, String policy) 
         }
     }
 
-    private static String policy(StsForm form, int poolVersion) {
+    private static String policy(StsForm form) {
         String policy = form.optional("Policy");
         if (policy == null && form.names().contains("Policy")) {
             throw new StsException(
@@ -67,7 +67,7 @@ record SessionRequest(String roleArn, String name, long seconds, String policy) 
         }
         try {
             if (policy != null) {
-                Policy.ofSession(policy).requireSupport(poolVersion);
+                Policy.ofSession(policy);
             }
             return policy;
         } catch (PolicyException wrong) {

@@ -10,7 +10,6 @@ import dev.tepui.storage.api.access.sts.TokenService.Login;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.TokenReviews;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
@@ -40,20 +39,18 @@ public final class StsEndpoint implements CredentialEndpoint {
     /**
      * @param settings specifies the trusted issuers; may change
      * @param epochMillis the pool's clock
-     * @param poolVersion determines which session policies all members can evaluate
      */
     public StsEndpoint(
             Supplier<AccessSettings> settings,
             TokenReviews reviews,
             LongSupplier epochMillis,
-            PoolVersion poolVersion,
             Roles roles) {
         this.revocations = new TokenRevocations(reviews, epochMillis);
         this.credentials = new SessionCredentials(settings, roles);
         var tokens = new IdentityTokenVerifier(settings, epochMillis);
         var chains = new SessionChains(settings, credentials, tokens, revocations);
-        this.derived = new DerivedSessions(settings, credentials, chains, roles, epochMillis, poolVersion);
-        this.service = new TokenService(tokens, credentials, epochMillis, poolVersion, roles::accountOf);
+        this.derived = new DerivedSessions(settings, credentials, chains, roles, epochMillis);
+        this.service = new TokenService(tokens, credentials, epochMillis, roles::accountOf);
     }
 
     /** Resolves the sessions issued by this member and by all others. */

@@ -6,7 +6,6 @@ import dev.tepui.storage.api.access.sts.SessionCredentials.Credentials;
 import dev.tepui.storage.api.access.sts.StsException.Code;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -31,17 +30,14 @@ final class TokenService {
     private final IdentityTokenVerifier tokens;
     private final SessionCredentials credentials;
     private final LongSupplier epochMillis;
-    private final PoolVersion poolVersion;
     private final Function<String, Account> accounts;
 
     TokenService(
             IdentityTokenVerifier tokens,
             SessionCredentials credentials,
             LongSupplier epochMillis,
-            PoolVersion poolVersion,
             Function<String, Account> accounts) {
         this.accounts = accounts;
-        this.poolVersion = poolVersion;
         this.tokens = tokens;
         this.credentials = credentials;
         this.epochMillis = epochMillis;
@@ -49,7 +45,7 @@ final class TokenService {
 
     /** Starts a session, or throws {@link StsException}. */
     Login assumeRole(StsForm form) {
-        SessionRequest request = SessionRequest.of(form, PARAMETERS, poolVersion.get());
+        SessionRequest request = SessionRequest.of(form, PARAMETERS);
         String role = request.roleArn();
         String token = form.required("WebIdentityToken");
         Bearer bearer = bearer(token);

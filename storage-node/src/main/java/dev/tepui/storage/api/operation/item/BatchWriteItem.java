@@ -13,8 +13,6 @@ import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * BatchWriteItem: puts and deletes items in several tables, each independently. A write that failed in its group or has
@@ -39,7 +36,6 @@ public final class BatchWriteItem implements Operation {
 
     private final TableLookup tables;
     private final ItemWriter writer;
-    private final PoolVersion poolVersion;
 
     /**
      * One write.
@@ -87,11 +83,9 @@ public final class BatchWriteItem implements Operation {
     /** The writes to one table. {@code name} is spelled as in the request. */
     private record RequestedWrite(String name, List<Write> writes) {}
 
-    /** {@code poolVersion} determines which commands may be written. */
-    public BatchWriteItem(TableLookup tables, ItemWriter writer, PoolVersion poolVersion) {
+    public BatchWriteItem(TableLookup tables, ItemWriter writer) {
         this.tables = tables;
         this.writer = writer;
-        this.poolVersion = poolVersion;
     }
 
     @Override
@@ -171,23 +165,13 @@ public final class BatchWriteItem implements Operation {
         return commands;
     }
 
-    /** Writes items separately while a member may not support the multi-item command. */
     private CompletionStage<List<Batch.Outcome<Reply>>> write(
             Call call, List<TableAccess> tablesOf, List<Command.OfItem> commands) {
-        if (poolVersion.supports(PoolFeature.MULTI_ITEM_WRITES)) {
             return writer.submitAll(call, tablesOf, commands).thenApply(replies -> {
                 List<Batch.Outcome<Reply>> outcomes = deferMissingTables(replies);
                 outcomes.stream().filter(outcome -> !outcome.failed()).forEach(outcome -> checked(outcome.value()));
                 return Batch.requireResponse(outcomes);
             });
-        }
-        List<Supplier<CompletionStage<Reply>>> writes = new ArrayList<>();
-        for (int i = 0; i < commands.size(); i++) {
-            TableAccess table = tablesOf.get(i);
-            Command.OfItem command = commands.get(i);
-            writes.add(() -> writer.submit(call, table, command).thenApply(BatchWriteItem::checked));
-        }
-        return Batch.run(writes, outcomes -> WRITES_MAX);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.tepui.storage.api.operation.item;
 
+import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.api.operation.Capacity;
 import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.ReturnValues;
@@ -45,6 +46,6 @@ public record WriteOptions(
                 returnValues.wanted(itemOnFailure),
                 table.localIndexes(),
                 table.countedIndexes(capacity),
-                table.rules());
+                ItemRules.BOUNDED);
     }
 }

@@ -33,8 +33,6 @@ import dev.tepui.storage.api.operation.transaction.TransactGetItems;
 import dev.tepui.storage.api.operation.transaction.TransactReader;
 import dev.tepui.storage.api.operation.transaction.TransactWriteItems;
 import dev.tepui.storage.api.operation.transaction.TransactWriter;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.catalogue.FinalReplicationStep;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.provisioning.Provisioning;
@@ -93,7 +91,6 @@ public final class Operations {
      *
      * @param encryption the pool's encryption settings, including the region in table ARNs
      * @param collectionMaxBytes the maximum size of an item collection
-     * @param poolVersion determines which commands may be written
      * @param capacities the capacity limits of tables
      * @param keyCounters the counters of Contributor Insights
      */
@@ -106,7 +103,6 @@ public final class Operations {
             TableEncryption encryption,
             long collectionMaxBytes,
             PoolTime poolTime,
-            PoolVersion poolVersion,
             TableCapacities capacities,
             KeyCounters keyCounters,
             Regions regions) {}
@@ -128,7 +124,7 @@ public final class Operations {
     private final ItemWriter writer;
     private final TransactReader transactReader;
     private final TransactWriter transactWriter;
-    private final Map<String, Entry> byName = new LinkedHashMap<>();
+    private final Map<String, Entry> byName = new HashMap<>();
     private final Map<String, Entry> byTarget = new HashMap<>();
 
     /**
@@ -139,13 +135,11 @@ public final class Operations {
     public Operations(ApiModel model, Environment environment) {
         this.model = model;
         this.environment = environment;
-        PoolVersion poolVersion = environment.poolVersion();
         TableDescription description =
                 new TableDescription(environment.poolTime()::timestampMillis, environment.encryption());
         lookup = new TableLookup(
                 environment.tables(),
                 environment.collectionMaxBytes(),
-                environment.poolVersion(),
                 table -> new CapacityAdmission(
                         environment.capacities().of(table), table, description.arn(table), environment.keyCounters()));
         Groups groups = environment.groups();
@@ -153,21 +147,15 @@ public final class Operations {
         transactReader = new TransactReader(lookup, groups, environment.transactions());
         transactWriter = new TransactWriter(lookup, groups, environment.transactions());
         Provisioning provisioning = environment.provisioning();
-        ReplicaUpdater replicas = new ReplicaUpdater(new ReplicaUpdater.Parts(
-                environment.encryption(),
-                environment.regions().link(),
-                environment.tables(),
-                groups,
-                provisioning,
-                new FinalReplicationStep(
+        ReplicaUpdater replicas = new ReplicaUpdater(environment.encryption(), environment.regions().link(), environment.tables(), groups, provisioning, new FinalReplicationStep(
                         groups,
                         region -> environment.regions().link().contact(region).reachable(),
                         environment.poolTime()::timestampMillis,
-                        environment.regions().timer())));
+                        environment.regions().timer()));
         Map<String, Operation> operations = new LinkedHashMap<>();
         operations.put("BatchGetItem", new BatchGetItem(lookup, groups));
-        operations.put("BatchWriteItem", new BatchWriteItem(lookup, writer, poolVersion));
-        operations.put("CreateTable", new CreateTable(provisioning, description, poolVersion));
+        operations.put("BatchWriteItem", new BatchWriteItem(lookup, writer));
+        operations.put("CreateTable", new CreateTable(provisioning, description));
         operations.put("DeleteItem", new DeleteItem(model.input("DeleteItem"), writer));
         operations.put("DeleteTable", new DeleteTable(lookup, provisioning, description, replicas));
         operations.put("DescribeEndpoints", new DescribeEndpoints());
@@ -202,7 +190,7 @@ public final class Operations {
                     model.target(name),
                     model.input(name),
                     FencedOperation.isNeededFor(name)
-                            ? new FencedOperation(operation, environment.tables(), environment.poolVersion())
+                            ? new FencedOperation(operation, environment.tables())
                             : operation,
                     environment.encryption().region());
             byName.put(name, entry);
@@ -240,18 +228,9 @@ public final class Operations {
         return transactWriter;
     }
 
-    /** Whether the pool can deduplicate client retries, which requires all members to support the command for it. */
-    public boolean deduplicatesRetries() {
-        return environment.poolVersion().supports(PoolFeature.RETRY_DEDUPLICATION);
-    }
-
     /** The lookup that the operations use. */
     public TableLookup tables() {
         return lookup;
     }
 
-    /** All operations. */
-    public Iterable<Entry> entries() {
-        return byName.values();
-    }
 }

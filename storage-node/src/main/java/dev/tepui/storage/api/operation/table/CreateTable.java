@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
@@ -24,12 +23,10 @@ public final class CreateTable implements Operation {
 
     private final Provisioning provisioning;
     private final TableDescription description;
-    private final PoolVersion poolVersion;
 
-    public CreateTable(Provisioning provisioning, TableDescription description, PoolVersion poolVersion) {
+    public CreateTable(Provisioning provisioning, TableDescription description) {
         this.provisioning = provisioning;
         this.description = description;
-        this.poolVersion = poolVersion;
     }
 
     @Override
@@ -39,7 +36,7 @@ public final class CreateTable implements Operation {
         description.encryption().check(call.request(), "SSESpecification");
         checkWarmThroughput(definition);
         String problem =
-                PolicyJson.problem(definition.options().policies(), poolVersion.get(), provisioning.enforcesPolicies());
+                PolicyJson.problem(definition.options().policies(),  provisioning.enforcesPolicies());
         if (problem != null) {
             throw ApiError.validation(problem);
         }

@@ -6,8 +6,6 @@ import dev.tepui.storage.api.operation.TableLookup;
 import dev.tepui.storage.model.table.TableDefinition.Tag;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.TagsJson;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -24,13 +22,14 @@ public final class ListTagsOfResource implements Operation {
     public CompletionStage<ResponseBody> handle(Call call) {
         String arn = call.request().string("ResourceArn");
         String name = call.scope().taggedTable(arn);
-        String after = lastKey(call.request().string("NextToken"));
+        if (call.request().string("NextToken") != null) {
+throw ApiError.invalidParameter("Invalid NextToken");
+}
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {
                 throw ApiError.resourceArnNotFound(arn);
             }
             List<Tag> tags = table.definition().options().tags().stream()
-                    .filter(tag -> tag.key().compareTo(after) > 0)
                     .sorted(Comparator.comparing(Tag::key))
                     .toList();
             return out -> {
@@ -41,15 +40,4 @@ public final class ListTagsOfResource implements Operation {
         });
     }
 
-    /** During an upgrade, a client can have a token from an earlier release: the last key of its first page. */
-    private static String lastKey(String tokenOrNull) {
-        if (tokenOrNull == null) {
-            return "";
-        }
-        try {
-            return new String(Base64.getUrlDecoder().decode(tokenOrNull), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException garbage) {
-            throw ApiError.invalidParameter("Invalid NextToken");
-        }
-    }
 }

@@ -1,7 +1,6 @@
 package dev.tepui.storage.api.operation.table;
 
 import dev.tepui.storage.api.operation.ApiErrorMapper;
-import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -10,7 +9,6 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionRequest;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.Units;
@@ -50,41 +48,24 @@ import org.slf4j.LoggerFactory;
 /**
  * Adds or removes a global table's replica in another region. The other regions are changed first and the local table
  * last. After any failure, the client's retry starts over and finds the completed steps already done.
+ *
+ * @param encryption the pool's encryption settings
+     * @param last ensures that other regions have a table's changes before it is deleted
  */
-public final class ReplicaUpdater {
+public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables tables, Groups groups, Provisioning provisioning, FinalReplicationStep last) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaUpdater.class);
 
-    /**
-     * The dependencies of the updater.
-     *
-     * @param encryption the pool's encryption settings
-     * @param last ensures that other regions have a table's changes before it is deleted
-     */
-    public record Parts(
-            TableEncryption encryption,
-            RegionLink link,
-            Tables tables,
-            Groups groups,
-            Provisioning provisioning,
-            FinalReplicationStep last) {
+
         /** The local region. */
         String here() {
             return encryption.region();
         }
-    }
-
-    private final Parts parts;
-
-    public ReplicaUpdater(Parts parts) {
-        this.parts = parts;
-    }
-
+    
     /** Applies a replica update to an active table, and completes with the updated table. */
     CompletionStage<Table> update(Table table, ReplicaUpdate update, Attempt attemptOrNull) {
         if (table.account().isTenant()) {
             throw ApiError.validation(Tenant.NO_GLOBAL_TABLES);
         }
-        UpgradeCheck.require(PoolFeature.GLOBAL_TABLES, parts.tables().current().poolVersion());
         if (update.action() == Action.PROTECT) {
             return protect(
                     table, update.request().isTrue("DisassociationProtectionEnabled"), Attempt.fenceOf(attemptOrNull));
@@ -101,9 +82,9 @@ public final class ReplicaUpdater {
                 if (isMember && !TableReplica.missing(region).equals(known)) {
                     throw ApiError.validation(ReplicaErrors.exists(table.name()));
                 }
-                new ReplicaOverrides(table, parts.encryption()).check(update.request());
+                new ReplicaOverrides(table, encryption).check(update.request());
                 checkCapacity(table);
-                if (BulkPut.isRunningOn(parts.tables().current(), table)) {
+                if (BulkPut.isRunningOn(tables.current(), table)) {
                     throw ApiError.resourceInUse("Table has ongoing bulk operations: " + table.name());
                 }
                 yield create(table, region, attemptOrNull);
@@ -114,7 +95,7 @@ public final class ReplicaUpdater {
             }
             case UPDATE -> {
                 checkMember(isMember);
-                new ReplicaOverrides(table, parts.encryption()).check(update.request());
+                new ReplicaOverrides(table, encryption).check(update.request());
                 yield CompletableFuture.completedFuture(table);
             }
             case DISASSOCIATE -> disassociate(table, Attempt.fenceOf(attemptOrNull));
@@ -124,7 +105,7 @@ public final class ReplicaUpdater {
 
     /** Nothing is in progress with a region that is no longer a peer of the pool. */
     private boolean isInFlight(TableReplica replica) {
-        return parts.link().others().contains(replica.region())
+        return link.others().contains(replica.region())
                 && (replica.status() == TableReplica.Status.DELETING
                         || replica.status() == TableReplica.Status.CREATING && replica.isJoined());
     }
@@ -132,7 +113,7 @@ public final class ReplicaUpdater {
     /** A lost region is removed from the pool's peers first, and can still be removed from tables afterwards. */
     private void checkRegion(ReplicaUpdate update, List<String> members) {
         String region = update.region();
-        boolean isHere = region.equals(parts.here());
+        boolean isHere = region.equals(here());
         if (update.action() == Action.DISASSOCIATE) {
             if (!isHere) {
                 throw ApiError.validation("A table can be disassociated only in its own region: " + region);
@@ -144,8 +125,8 @@ public final class ReplicaUpdater {
                     + " Use CreateTable, DeleteTable, or UpdateTable as required.");
         }
         boolean isGone = update.action() == Action.DELETE && members.contains(region);
-        if (!parts.link().others().contains(region) && !isGone) {
-            List<String> all = Stream.concat(Stream.of(parts.here()), parts.link().others().stream())
+        if (!link.others().contains(region) && !isGone) {
+            List<String> all = Stream.concat(Stream.of(here()), link.others().stream())
                     .sorted()
                     .toList();
             throw ApiError.validation("Region " + region + " is not supported. The latest version of global tables are"
@@ -165,7 +146,7 @@ public final class ReplicaUpdater {
         if (definition.billingMode() != BillingMode.PROVISIONED) {
             return;
         }
-        Catalogue catalogue = parts.tables().current();
+        Catalogue catalogue = tables.current();
         if (!isScaled(catalogue, table.name(), null)) {
             throw ApiError.validation("Table write capacity should either be Pay-Per-Request or AutoScaled.");
         }
@@ -181,7 +162,7 @@ public final class ReplicaUpdater {
     }
 
     private CompletionStage<Table> create(Table table, String region, Attempt attemptOrNull) {
-        List<String> all = Stream.concat(table.definition().replicas().stream(), Stream.of(parts.here(), region))
+        List<String> all = Stream.concat(table.definition().replicas().stream(), Stream.of(here(), region))
                 .distinct()
                 .toList();
         Fence fence = Attempt.fenceOf(attemptOrNull);
@@ -189,7 +170,7 @@ public final class ReplicaUpdater {
                         region,
                         new RegionRequest.Create(table.name(), definitionFor(table), all, table.id()).fencedBy(fence))
                 .thenCompose(made -> announceMembership(table, region, true, fence))
-                .thenCompose(named -> parts.provisioning()
+                .thenCompose(named -> provisioning
                         .update(table, TableChange.of(new ReplicaChange(region, true)), attemptOrNull));
     }
 
@@ -211,12 +192,12 @@ public final class ReplicaUpdater {
 
     private CompletionStage<Table> delete(Table table, String region, Attempt attemptOrNull) {
         Fence fence = Attempt.fenceOf(attemptOrNull);
-        CompletionStage<Void> gone = parts.link().others().contains(region)
+        CompletionStage<Void> gone = link.others().contains(region)
                 ? ask(region, new RegionRequest.Delete(table.name()).fencedBy(fence))
                         .exceptionally(failure -> checkForeignPeer(region, failure))
                 : CompletableFuture.completedFuture(null);
         return gone.thenCompose(deleted -> announceMembership(table, region, false, fence))
-                .thenCompose(named -> parts.provisioning()
+                .thenCompose(named -> provisioning
                         .update(table, TableChange.of(new ReplicaChange(region, false)), attemptOrNull));
     }
 
@@ -236,7 +217,7 @@ public final class ReplicaUpdater {
     private CompletionStage<Void> announceMembership(Table table, String region, boolean joins, Fence fenceOrNull) {
         CompletionStage<Void> named = CompletableFuture.completedFuture(null);
         for (String other : table.definition().replicas()) {
-            if (!other.equals(region) && parts.link().others().contains(other)) {
+            if (!other.equals(region) && link.others().contains(other)) {
                 named = named.thenCompose(before ->
                         ask(other, new RegionRequest.Name(table.name(), region, joins).fencedBy(fenceOrNull)));
             }
@@ -245,7 +226,7 @@ public final class ReplicaUpdater {
     }
 
     private CompletionStage<Void> ask(String region, RegionRequest demand) {
-        return parts.link().ask(region, demand).handle((outcome, failure) -> {
+        return link.ask(region, demand).handle((outcome, failure) -> {
             if (failure != null) {
                 Throwable cause = Stages.unwrap(failure);
                 throw cause instanceof UnreachableException
@@ -262,16 +243,16 @@ public final class ReplicaUpdater {
     /** Removes all other regions from the table. They receive the outstanding changes before it becomes standalone. */
     private CompletionStage<Table> disassociate(Table table, Fence fenceOrNull) {
         if (table.definition().replicas().isEmpty()) {
-            throw ApiError.validation(ReplicaErrors.unknownPeers(parts.here()));
+            throw ApiError.validation(ReplicaErrors.unknownPeers(here()));
         }
         if (table.consumers().replicas().isProtected()) {
             throw ApiError.validation("Cannot disassociate table " + table.name() + " in region "
-                    + parts.here()
+                    + here()
                     + " because it has disassociation protection enabled. Disable disassociation protection first.");
         }
         CompletionStage<Table> alone = CompletableFuture.completedFuture(table);
         for (String region : table.definition().replicas()) {
-            alone = alone.thenCompose(present -> parts.provisioning()
+            alone = alone.thenCompose(present -> provisioning
                     .update(present, TableChange.of(new ReplicaChange(region, false)), Attempt.fencedBy(fenceOrNull)));
         }
         return alone;
@@ -280,12 +261,12 @@ public final class ReplicaUpdater {
     private CompletionStage<Table> protect(Table table, boolean wanted, Fence fenceOrNull) {
         TableReplicas present = table.consumers().replicas();
         if (present.versioning() == null) {
-            throw ApiError.validation(ReplicaErrors.unknownPeers(parts.here()));
+            throw ApiError.validation(ReplicaErrors.unknownPeers(here()));
         }
         if (present.isProtected() == wanted) {
             return CompletableFuture.completedFuture(table);
         }
-        return parts.groups()
+        return groups
                 .write(
                         Replica.CATALOGUE,
                         new Command.ReplaceReplicas(table.number(), present, present.withProtection(wanted)),
@@ -305,13 +286,13 @@ public final class ReplicaUpdater {
     CompletionStage<Void> checkNotNeeded(Table table) {
         boolean isSource = table.consumers().replicas().receiving().stream()
                 .anyMatch(replica -> !replica.isCopied()
-                        && parts.link().contact(replica.region()).reachable());
+                        && link.contact(replica.region()).reachable());
         if (isSource) {
             throw ApiError.validation(ReplicaErrors.SOURCE);
         }
-        return parts.last().laggingRegion(table).thenAccept(region -> {
+        return last.laggingRegion(table).thenAccept(region -> {
             if (region != null) {
-                throw ApiError.resourceInUse(ReplicaErrors.unreplicatedChanges(table.name(), parts.here(), region));
+                throw ApiError.resourceInUse(ReplicaErrors.unreplicatedChanges(table.name(), here(), region));
             }
         });
     }
@@ -322,8 +303,8 @@ public final class ReplicaUpdater {
      */
     void announceDeletion(Table table, Fence fenceOrNull) {
         for (String region : table.definition().replicas()) {
-            if (parts.link().others().contains(region)) {
-                ask(region, new RegionRequest.Name(table.name(), parts.here(), false).fencedBy(fenceOrNull))
+            if (link.others().contains(region)) {
+                ask(region, new RegionRequest.Name(table.name(), here(), false).fencedBy(fenceOrNull))
                         .exceptionally(failure -> {
                             LOG.info(
                                     "cannot notify a region that a table was deleted region={} table={} reason={}",

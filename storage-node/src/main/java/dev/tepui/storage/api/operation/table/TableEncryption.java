@@ -23,11 +23,6 @@ public record TableEncryption(String region, boolean isOn, Simulation simulation
         void set(Table table, String keyOrNull);
     }
 
-    /** Creates the settings of a pool. */
-    public TableEncryption(String region, boolean isOn) {
-        this(region, isOn, null);
-    }
-
     private static final String ALIAS = "alias/tepui";
 
     /** The alias of DynamoDB's AWS managed key, which manifests written for AWS use. */

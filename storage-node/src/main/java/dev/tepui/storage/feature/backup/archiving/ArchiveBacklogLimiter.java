@@ -67,21 +67,11 @@ final class ArchiveBacklogLimiter implements ArchiveTask {
         this.disk = disk;
     }
 
+    /** It has a lane without the object store, because it is needed most when that hangs. */
     @Override
-    public String name() {
-        return "archive-log-limit";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
-
-    /** This task is needed most when the object store hangs. */
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.LOCAL;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-log-limit", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
+}
 
     @Override
     public boolean runsOnEveryNode() {

@@ -4,7 +4,6 @@ import dev.tepui.storage.feature.backup.file.PoolFiles;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.pool.control.catalogue.TakeoverUpdater;
@@ -81,9 +80,9 @@ public record ArchiveContext(
         return known.placement() == null ? groups.layout() : known.placement().layout();
     }
 
-    /** Returns whether archiving can run: the pool is bootstrapped and all its members support archives. */
+    /** Returns whether archiving can run: the pool is bootstrapped. */
     boolean isReady() {
-        return location.pool().get().isPresent() && catalogue.current().get().supports(PoolFeature.BACKUPS);
+        return location.pool().get().isPresent() ;
     }
 
     /** Changes what the catalogue records about predecessors. */

@@ -45,19 +45,9 @@ final class ArchiveGarbageCollector implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-unused-archives";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
-
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.REMOVALS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-unused-archives", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
+}
 
     @Override
     public void run() {

@@ -2,16 +2,16 @@ package dev.tepui.storage.feature.backup.archiving;
 
 /** A periodic archive maintenance task, usually run by the catalogue's leader. Two nodes may run it concurrently. */
 interface ArchiveTask {
-    /** The value of the metric label {@code task}, in kebab case. Users depend on it, so it never changes. */
-    String name();
+    /**
+     * When and where a task runs.
+     *
+     * @param name the value of the metric label {@code task}, in kebab case. Users depend on it, so it never changes
+     * @param periodMillis the delay between the end of one run and the start of the next
+     * @param lane the lane on which the task runs. The task may block
+     */
+    record Schedule(String name, long periodMillis, ArchiveThreads.Lane lane) {}
 
-    /** Returns the delay between the end of one run and the start of the next. */
-    long periodMillis();
-
-    /** Returns the lane on which the task runs. The task may block. */
-    default ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.CATALOGUE;
-    }
+    Schedule schedule();
 
     /** Returns whether the task runs on every node instead of only on the catalogue's leader. */
     default boolean runsOnEveryNode() {

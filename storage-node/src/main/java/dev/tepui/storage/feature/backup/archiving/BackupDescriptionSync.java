@@ -29,14 +29,9 @@ final class BackupDescriptionSync implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-descriptions";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-descriptions", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+}
 
     @Override
     public boolean isNeededForRecovery() {

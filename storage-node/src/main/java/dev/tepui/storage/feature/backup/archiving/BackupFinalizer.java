@@ -5,13 +5,11 @@ import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
-import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -35,19 +33,9 @@ final class BackupFinalizer implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-backup-finishing";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
-
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.BACKUPS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-backup-finishing", PERIOD_MILLIS, ArchiveThreads.Lane.BACKUPS);
+}
 
     @Override
     public void run() {
@@ -72,8 +60,6 @@ final class BackupFinalizer implements ArchiveTask {
         List<ArchiveProgress> groups = progress(backup, layout.count());
         Command.FinishBackup finish = finishCommand(backup.id(), backup.atMillis(), groups);
         if (finish != null) {
-            int poolVersion = parts.catalogue().current().get().poolVersion();
-            List<Position> ends = PoolFeature.ARCHIVE_BOUNDS.isIn(poolVersion) ? finish.ends() : List.of();
             // The count is exact, so that a user who restores the backup can verify that none is missing.
             long items = counter.at(
                     backup.archive().endingAt(finish.ends()),
@@ -82,7 +68,7 @@ final class BackupFinalizer implements ArchiveTask {
             finish(
                     layout,
                     backup,
-                    new Command.FinishBackup(finish.id(), finish.atMillis(), items, finish.bytes(), ends));
+                    new Command.FinishBackup(finish.id(), finish.atMillis(), items, finish.bytes(), finish.ends()));
         }
     }
 

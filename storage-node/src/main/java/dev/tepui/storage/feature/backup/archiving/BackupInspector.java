@@ -6,7 +6,6 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -31,25 +30,15 @@ final class BackupInspector implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "backup-inspection";
-    }
-
-    @Override
-    public long periodMillis() {
-        return MILLIS_PER_GROUP;
-    }
-
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.REMOVALS;
-    }
+    public Schedule schedule() {
+return new Schedule("backup-inspection", MILLIS_PER_GROUP, ArchiveThreads.Lane.REMOVALS);
+}
 
     @Override
     public void run() {
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
-        if (now < dueMillis || !catalogue.supports(PoolFeature.DAMAGED_BACKUPS)) {
+        if (now < dueMillis ) {
             return;
         }
         List<Backup> completed = catalogue.backups().reversed().values().stream()

@@ -9,19 +9,9 @@ record BackupStarter(ArchiveContext parts) implements ArchiveTask {
     private static final long PERIOD_MILLIS = 1_000;
 
     @Override
-    public String name() {
-        return "backup-start";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
-
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.LOCAL;
-    }
+    public Schedule schedule() {
+return new Schedule("backup-start", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
+}
 
     @Override
     public void run() {

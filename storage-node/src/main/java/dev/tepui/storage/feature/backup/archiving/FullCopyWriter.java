@@ -54,7 +54,7 @@ final class FullCopyWriter {
                 KeyCodec.of(table), began.at(), parts.scheduler().machine().uuid());
         while (next != null) {
             ReadReply.Page page = group.items(
-                    table.number(), next, parts.catalogue().current().get().poolVersion());
+                    table.number(), next);
             if (page == null || !wanted.getAsBoolean()) {
                 return null;
             }

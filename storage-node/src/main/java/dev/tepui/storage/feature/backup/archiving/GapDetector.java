@@ -7,7 +7,6 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,8 +122,6 @@ final class GapDetector {
                 parts.observer().restarted(table.name());
             }
         }
-        if (parts.catalogue().current().get().supports(PoolFeature.ARCHIVE_BOUNDS)) {
-            group.write(new Command.NoteGaps(table.number(), archived.archive(), found, inspected));
-        }
+        group.write(new Command.NoteGaps(table.number(), archived.archive(), found, inspected));
     }
 }

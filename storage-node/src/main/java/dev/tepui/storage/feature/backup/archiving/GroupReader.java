@@ -11,7 +11,6 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.List;
 
@@ -59,11 +58,10 @@ record GroupReader(Groups groups, ArchiveThreads threads, int group) {
      * Returns a page of the items in a range; null if the table was deleted, or if the group has split and no longer
      * owns the whole range.
      */
-    ReadReply.Page items(int table, KeyCodec.Range range, int poolVersion) {
+    ReadReply.Page items(int table, KeyCodec.Range range) {
         Read.GetRange get =
                 new Read.GetRange(table, range.from(), range.to(), Read.Direction.FORWARD, PAGE_ITEMS, PAGE_BYTES);
-        Read read = PoolFeature.DISASTER_RECOVERY.isIn(poolVersion) ? new Read.CopyRange(get) : get;
-        return read(read) instanceof ReadReply.Page page ? page : null;
+        return read(new Read.CopyRange(get)) instanceof ReadReply.Page page ? page : null;
     }
 
     /**

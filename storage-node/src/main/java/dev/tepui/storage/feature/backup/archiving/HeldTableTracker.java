@@ -1,12 +1,13 @@
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.task.PeriodicWorker;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.pool.control.region.RegionLink;
-import dev.tepui.storage.task.PeriodicTask;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,28 +19,21 @@ import java.util.function.UnaryOperator;
  * On the catalogue's leader, ends the hold of each table that has been restored, and records which region can fill a
  * held global table. It does not use the object store, so an outage of the store does not delay it.
  */
-final class HeldTableTracker {
+final class HeldTableTracker extends PeriodicWorker {
     private static final long PERIOD_MILLIS = 1_000;
 
     private final ArchiveContext parts;
     private final RegionLink link;
-    private final PeriodicTask task;
 
     HeldTableTracker(ArchiveContext parts, RegionLink link) {
+super("held-table-tracking", PERIOD_MILLIS, parts.scheduler());
         this.parts = parts;
         this.link = link;
-        this.task = new PeriodicTask("held-table-tracking", PERIOD_MILLIS, parts.scheduler(), this::track);
+        
     }
 
-    void start() {
-        task.start();
-    }
-
-    void close() {
-        task.close();
-    }
-
-    CompletionStage<Void> track() {
+    @Override
+    protected CompletionStage<Void> round() {
         Catalogue catalogue = parts.catalogue().current().get();
         Takeover takeover = catalogue.takeover();
         if (takeover.tables().isEmpty() || !parts.leads().test(Replica.CATALOGUE)) {
@@ -72,7 +66,7 @@ final class HeldTableTracker {
     /** An unreachable region serves nothing. The pool's status already reports why it is unreachable. */
     private CompletionStage<List<String>> served(String region) {
         long now = parts.catalogue().poolTime().millis().orElse(0);
-        return link.exchangeHandshake(region, new RegionHandshake(link.here(), now, List.of()))
+        return link.exchangeHandshake(region, new RegionHandshake(link.here(), now, List.of(), PoolVersion.PREVIOUS))
                 .handle((handshake, unreachable) -> handshake == null
                         ? List.of()
                         : handshake.tables().stream()

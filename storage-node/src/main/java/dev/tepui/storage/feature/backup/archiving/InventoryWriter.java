@@ -3,7 +3,6 @@ package dev.tepui.storage.feature.backup.archiving;
 import dev.tepui.storage.feature.backup.file.PoolFiles;
 import dev.tepui.storage.feature.backup.file.PoolInventory;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolFeature;
 
 /** Writes the pool's {@link PoolInventory} to the object store within a second of a table's creation or deletion. */
 final class InventoryWriter implements ArchiveTask {
@@ -22,14 +21,9 @@ final class InventoryWriter implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-inventory-writer";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-inventory-writer", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+}
 
     @Override
     public boolean isNeededForRecovery() {
@@ -41,7 +35,7 @@ final class InventoryWriter implements ArchiveTask {
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
         boolean isDue = now >= compareAtMillis;
-        if (!catalogue.supports(PoolFeature.DISASTER_RECOVERY) || !isDue && catalogue.version() == checkedVersion) {
+        if ( !isDue && catalogue.version() == checkedVersion) {
             return;
         }
         PoolInventory inventory = PoolInventory.of(catalogue, PoolStateWriter.heartbeatMillis(parts));

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.catalogue.TableLineage;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.task.Batches;
 import java.util.HashSet;
@@ -57,14 +56,9 @@ final class LostPoolTakeover implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-lost-pools";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-lost-pools", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+}
 
     @Override
     public void run() {
@@ -89,7 +83,7 @@ final class LostPoolTakeover implements ArchiveTask {
      */
     static void notePredecessors(ArchiveContext parts) {
         PoolFiles own = parts.location().files();
-        if (own.version() > 0 || !parts.catalogue().current().get().supports(PoolFeature.DISASTER_RECOVERY)) {
+        if (own.version() > 0 ) {
             return;
         }
         List<String> others = own.others().stream().map(PoolFiles::pool).toList();
@@ -122,7 +116,6 @@ final class LostPoolTakeover implements ArchiveTask {
         others.stream()
                 .filter(isPredecessor.negate())
                 .filter(other -> !takeover.superseded().containsKey(other.pool()))
-                .filter(other -> isRecorded() || !takenOver.contains(other.pool()))
                 .map(OtherPool::salvage)
                 .forEach(other -> takeOverIfLost(other, SILENCE_MILLIS, takeover, nowMillis));
         others.stream()
@@ -173,9 +166,7 @@ final class LostPoolTakeover implements ArchiveTask {
 
     /** Holds the tables back first, so that a new leader finds the predecessors in the catalogue. */
     private void recover(List<OtherPool> predecessors, Takeover takeover, long nowMillis) {
-        if (!tryKeepTenants(OtherPool.lostTenants(predecessors))) {
-            return;
-        }
+        keepTenants(OtherPool.lostTenants(predecessors));
         List<String> ids = predecessors.stream().map(OtherPool::id).toList();
         List<TableLineage> tables = OtherPool.lostTables(predecessors);
         // A former leader must not hold tables back again that were restored or skipped under its successor.
@@ -191,16 +182,14 @@ final class LostPoolTakeover implements ArchiveTask {
     }
 
     /** Must precede the end of the search, after which a namespace without an account gets a new one. */
-    private boolean tryKeepTenants(List<Tenant> lost) {
+    private void keepTenants(List<Tenant> lost) {
         Catalogue catalogue = parts.catalogue().current().get();
         List<Tenant> missing = lost.stream()
                 .filter(tenant -> catalogue.tenants().find(tenant.account()).isEmpty())
                 .toList();
-        if (missing.isEmpty() || !catalogue.supports(PoolFeature.TENANTS)) {
-            return missing.isEmpty();
-        }
-        parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTenants(missing)));
-        return true;
+        if (!missing.isEmpty()) {
+parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTenants(missing)));
+}
     }
 
     /** Returns whether the pool's backups are in the catalogue now. */
@@ -231,7 +220,6 @@ final class LostPoolTakeover implements ArchiveTask {
     }
 
     private int keepBackups(OtherPool other, long nowMillis) {
-        int poolVersion = parts.catalogue().current().get().poolVersion();
         PoolFiles own = parts.location().files();
         // A table has one SYSTEM backup. A copy from an earlier takeover, as by a drill, must not displace a newer one.
         Set<String> third = own.others().stream()
@@ -248,7 +236,6 @@ final class LostPoolTakeover implements ArchiveTask {
         Stream<Backup> continuous = other.state().tables().stream()
                 .map(table -> table.toBackup(other.files().store(), nowMillis));
         List<Backup> backups = Stream.concat(described, continuous)
-                .map(backup -> backup.storableIn(poolVersion))
                 .toList();
         for (List<Backup> some : Batches.of(backups, BACKUPS_AT_ONCE)) {
             parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(some)));
@@ -261,13 +248,7 @@ final class LostPoolTakeover implements ArchiveTask {
         return known == null ? new PoolState(nowMillis, List.of(), List.of()) : known;
     }
 
-    private boolean isRecorded() {
-        return parts.catalogue().current().get().supports(PoolFeature.DISASTER_RECOVERY);
-    }
-
     private void record(UnaryOperator<Takeover> change) {
-        if (isRecorded()) {
-            parts.threads().await(parts.takeover().update(change));
-        }
+        parts.threads().await(parts.takeover().update(change));
     }
 }

@@ -5,19 +5,9 @@ record PoolStateCleanup(ArchiveContext parts) implements ArchiveTask {
     private static final long PERIOD_MILLIS = 3_600_000;
 
     @Override
-    public String name() {
-        return "archive-state-cleanup";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
-
-    @Override
-    public ArchiveThreads.Lane lane() {
-        return ArchiveThreads.Lane.REMOVALS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-state-cleanup", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
+}
 
     @Override
     public void run() {

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.pool.control.catalogue.RestorableTimes;
@@ -53,14 +52,9 @@ final class PoolStateWriter implements ArchiveTask {
     }
 
     @Override
-    public String name() {
-        return "archive-state-noting";
-    }
-
-    @Override
-    public long periodMillis() {
-        return PERIOD_MILLIS;
-    }
+    public Schedule schedule() {
+return new Schedule("archive-state-noting", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+}
 
     @Override
     public boolean isNeededForRecovery() {
@@ -141,9 +135,9 @@ final class PoolStateWriter implements ArchiveTask {
             RestorableTimes times = parts.threads().await(RestorableTimes.of(parts.groups(), table, now));
             if (times.areKnown()) {
                 Archive archive = times.archive(parts.location().files().pool(), table);
-                Backup storable = Backup.ofEndedArchive(table, archive, times.latestMillis(), times.window(), now)
-                        .storableIn(catalogue.poolVersion());
-                tables.add(new RestorableTable(table, storable.archive(), times.latestMillis(), storable.window()));
+                Backup ended = Backup.ofEndedArchive(table, archive, times.latestMillis(), times.window(), now)
+                        ;
+                tables.add(new RestorableTable(table, ended.archive(), times.latestMillis(), ended.window()));
             }
         }
         Catalogue later = parts.latest();
@@ -159,11 +153,6 @@ final class PoolStateWriter implements ArchiveTask {
     static void write(ArchiveContext parts, PoolState state) {
         ForgottenBackups.adopt(parts);
         parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(List.of())));
-        Catalogue catalogue = parts.latest();
-        if (catalogue.supports(PoolFeature.POOL_STATE_HISTORY)) {
-            parts.location().files().add(state, catalogue.version());
-        } else {
-            parts.location().files().overwrite(state, catalogue.version());
-        }
+        parts.location().files().add(state, parts.latest().version());
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.feature.backup.archiving.ShutdownPlan.Step;
 import dev.tepui.storage.feature.backup.file.PoolFiles;
 import dev.tepui.storage.feature.backup.file.PoolState;
@@ -8,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.FailureReason;
@@ -129,9 +129,7 @@ public final class ShutdownArchiver {
         if (parts.location().store() == null || !parts.isReady()) {
             return false;
         }
-        Catalogue catalogue = parts.catalogue().current().get();
-        return catalogue.supports(PoolFeature.DISASTER_RECOVERY)
-                && !RecoveryCoverage.protectedTables(catalogue).isEmpty();
+        return !RecoveryCoverage.protectedTables(parts.catalogue().current().get()).isEmpty();
     }
 
     private List<Member> members() {
@@ -140,8 +138,7 @@ public final class ShutdownArchiver {
 
     private void poll(boolean isWaiting) {
         byte[] message = {MessageKind.SHUTDOWN_POLL.code(), (byte) (isWaiting ? 1 : 0)};
-        CompletableFuture.allOf(
-                        members().stream().map(member -> ask(member, message)).toArray(CompletableFuture[]::new))
+        Stages.all(members().stream().map(member -> ask(member, message)))
                 .thenCompose(asked -> follow(ShutdownPlan.of(peers.placement().get(), reports())))
                 .whenComplete((followed, failure) -> {
                     if (failure != null) {

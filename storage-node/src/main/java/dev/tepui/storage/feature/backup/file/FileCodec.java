@@ -1,14 +1,11 @@
 package dev.tepui.storage.feature.backup.file;
 
+import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.objectstore.ObjectStoreException;
-import io.airlift.compress.v3.MalformedInputException;
-import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
-import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
-import java.util.Arrays;
 
 /**
  * Encodes and decodes the envelope of every archive object: {@code 01 · name · length of the content varint · content
@@ -18,7 +15,6 @@ import java.util.Arrays;
  */
 final class FileCodec {
     private static final int VERSION = 1;
-    private static final int CHECKSUM_BYTES = 4;
     /** First byte of objects that a pool has encrypted. */
     private static final byte ENCRYPTED = (byte) 0xE2;
 
@@ -28,20 +24,8 @@ final class FileCodec {
     private FileCodec() {}
 
     static byte[] encode(String name, BinaryWriter content) {
-        ZstdJavaCompressor compressor = new ZstdJavaCompressor();
-        byte[] header = new BinaryWriter(name.length() + 16)
-                .putByte(VERSION)
-                .putString(name)
-                .putVarint(content.size())
-                .toByteArray();
-        int room = compressor.maxCompressedLength(content.size());
-        byte[] out = Arrays.copyOf(header, header.length + room + CHECKSUM_BYTES);
-        int end = header.length + compressor.compress(content.buffer(), 0, content.size(), out, header.length, room);
-        byte[] checksum = new BinaryWriter(CHECKSUM_BYTES)
-                .putInt(Digests.crc32c(out, end))
-                .toByteArray();
-        System.arraycopy(checksum, 0, out, end, CHECKSUM_BYTES);
-        return Arrays.copyOf(out, end + CHECKSUM_BYTES);
+        BinaryWriter out = ZstdBlock.put(new BinaryWriter(256).putByte(VERSION).putString(name), content);
+return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
     }
 
     /**
@@ -67,18 +51,8 @@ final class FileCodec {
             if (!written.equals(name)) {
                 throw new EncodingException("it was written under the name " + written);
             }
-            long length = in.getVarint();
-            if (length < 0 || length > CONTENT_MAX_BYTES) {
-                throw new EncodingException("it declares the invalid length " + length);
-            }
-            byte[] content = new byte[(int) length];
-            int start = in.position();
-            int got = new ZstdJavaDecompressor().decompress(object, start, in.remaining(), content, 0, content.length);
-            if (got != length) {
-                throw new EncodingException("it holds " + got + " bytes instead of " + length);
-            }
-            return new BinaryReader(content);
-        } catch (EncodingException | MalformedInputException e) {
+            return ZstdBlock.get(in, CONTENT_MAX_BYTES);
+        } catch (EncodingException  e) {
             throw damaged(name, e);
         }
     }

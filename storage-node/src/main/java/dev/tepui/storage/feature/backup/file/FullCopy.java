@@ -62,11 +62,6 @@ public final class FullCopy {
                 new BinaryWriter(32).putVarint(objects).putVarint(items).putVarint(bytes));
     }
 
-    /** Returns the number of items added. */
-    public long items() {
-        return items;
-    }
-
     /** Returns the size of the added items by DynamoDB's size rules. */
     public long bytes() {
         return bytes;

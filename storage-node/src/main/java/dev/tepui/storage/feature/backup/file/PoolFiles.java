@@ -110,12 +110,6 @@ public record PoolFiles(ObjectStore store, String pool) {
         return "pools/" + pool + "/inventories/";
     }
 
-    /** Replaces the state and the version in place, where members before pool version 9 read them. */
-    public void overwrite(PoolState state, long version) {
-        store.put(POOLS + pool, FileCodec.encode(POOLS + pool, encode(state)));
-        store.put(VERSIONS + pool, FileCodec.encode(VERSIONS + pool, new BinaryWriter(10).putVarint(version)));
-    }
-
     private static BinaryWriter encode(PoolState state) {
         BinaryWriter out = new BinaryWriter(4_096);
         state.put(out);

@@ -35,10 +35,6 @@ public record PoolState(long writtenAtMillis, List<RestorableTable> tables, List
      * @param window the earlier recovery points; null in the states of pools before version 10
      */
     public record RestorableTable(Table table, Archive archive, long latestMillis, RecoveryWindow window) {
-        /** A table whose earlier recovery points are not recorded. */
-        public RestorableTable(Table table, Archive archive, long latestMillis) {
-            this(table, archive, latestMillis, null);
-        }
 
         /**
          * The SYSTEM backup with which a successor retains the table's recovery window. Blocks if the window is not

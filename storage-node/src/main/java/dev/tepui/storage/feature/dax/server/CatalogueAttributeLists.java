@@ -9,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Stages;
@@ -157,10 +156,6 @@ public final class CatalogueAttributeLists implements AttributeLists {
     }
 
     private CompletionStage<Void> once(Object wanted, Supplier<CompletionStage<Void>> question) {
-        if (!tables.current().supports(PoolFeature.DAX)) {
-            return CompletableFuture.failedFuture(
-                    ApiError.internalServerError(PoolFeature.DAX.rejection() + ". Please retry later"));
-        }
         CompletableFuture<Void> response = new CompletableFuture<>();
         CompletableFuture<Void> earlier = inFlight.putIfAbsent(wanted, response);
         if (earlier != null) {

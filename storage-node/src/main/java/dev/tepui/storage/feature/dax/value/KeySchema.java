@@ -10,10 +10,6 @@ import java.util.stream.Stream;
 
 /** The keys of a table and of its local indexes; {@code sort} is null when it has only a partition key. */
 public record KeySchema(AttributeDefinition partition, AttributeDefinition sort, List<LocalIndex> localIndexes) {
-    /** The key schema of a table without local indexes. */
-    public KeySchema(AttributeDefinition partition, AttributeDefinition sort) {
-        this(partition, sort, List.of());
-    }
 
     /** The key schema of a table. */
     public static KeySchema of(TableDefinition table) {

@@ -14,7 +14,6 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.feature.importexport.bulk.BulkPutAccess;
 import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.model.catalogue.BulkPut;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.capacity.TableCapacities;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -22,17 +21,16 @@ import dev.tepui.storage.wire.shape.Structure;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Authorizes a running bulk put as if its client sent the request again, and its records as the plans of that request.
  *
  * @param model the API model, loaded with all operations of this version; it may not be available immediately
  */
-public record BulkPutAuthorizer(AccessGate gate, Supplier<ApiModel> model) implements BulkPutAccess {
+public record BulkPutAuthorizer(AccessGate gate, ApiModel model) implements BulkPutAccess {
     @Override
     public CompletionStage<RecordCheck> authorize(BulkPut job, Table table) {
-        Structure request = BulkPutRequest.storedIn(job, model.get());
+        Structure request = BulkPutRequest.storedIn(job, model);
         byte[] body = job.request().getBytes(StandardCharsets.UTF_8);
         Call call = new Call(
                 StoredCallers.decode(job.caller()),
@@ -41,14 +39,14 @@ public record BulkPutAuthorizer(AccessGate gate, Supplier<ApiModel> model) imple
                 ReadMemoryAllowance.UNLIMITED,
                 TableUsageObserver.NONE);
         String name = BulkPutRequest.OPERATION;
-        return gate.reauthorize(call, new Operations.Entry(name, model.get().target(name), request.shape(), null, null))
+        return gate.reauthorize(call, new Operations.Entry(name, model.target(name), request.shape(), null, null))
                 .thenApply(plans -> plans == null ? null : recordCheck(plans, table));
     }
 
     private static RecordCheck recordCheck(PlanAuthorizer plans, Table table) {
         // A plan needs only the table's keys, and none of its limits.
         CapacityAdmission unlimited = new CapacityAdmission(TableCapacities.UNLIMITED.of(table), table.name(), null);
-        TableAccess access = new TableAccess(table, Long.MAX_VALUE, PoolFeature.BULK_PUTS::since, unlimited);
+        TableAccess access = new TableAccess(table, Long.MAX_VALUE,  unlimited);
         return put -> plans.authorize(List.of(ItemPlan.ofWrite(access, put, ReturnValues.NONE)));
     }
 }

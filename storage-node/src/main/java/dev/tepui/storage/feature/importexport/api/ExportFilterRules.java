@@ -4,15 +4,12 @@ import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.Filter;
 import dev.tepui.storage.api.operation.IndexAccess;
 import dev.tepui.storage.api.operation.TableAccess;
-import dev.tepui.storage.api.operation.UpgradeCheck;
 import dev.tepui.storage.feature.importexport.format.ExportFilter;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.ItemSize;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
@@ -33,24 +30,22 @@ final class ExportFilterRules {
     private ExportFilterRules() {}
 
     /** Parses the filter of a request, and rejects what is invalid for every table. */
-    static ExportFilter parse(Structure request, PoolVersion version) {
+    static ExportFilter parse(Structure request) {
         Structure specification = request.structure(ExportFilter.MEMBER);
         if (specification != null) {
             if (!specification.present().hasNext()) {
                 throw ApiError.validation(
                         "Invalid Request: Invalid FilterSpecification: The specification can not be empty");
             }
-            // A member of an earlier release would ignore the filter in the stored request and export everything.
-            UpgradeCheck.require(PoolFeature.FILTERED_EXPORTS, version.get());
             PARAMETERS.checkCombination(specification);
         }
         return ExportFilter.of(request);
     }
 
     /** Rejects a filter that does not fit the table's keys. */
-    static void checkFor(Table table, ExportFilter wanted, PoolVersion version) {
+    static void checkFor(Table table, ExportFilter wanted) {
         // An export consumes no capacity, so it needs no admission control.
-        TableAccess access = new TableAccess(table, ItemSize.COLLECTION_MAX_BYTES, version, null);
+        TableAccess access = new TableAccess(table, ItemSize.COLLECTION_MAX_BYTES, null);
         Filter filter = Filter.of(wanted.condition(), "Filter Expression");
         Paths.checkKeysAreScalars(filter.paths(), access::keyRole);
         if (wanted.projection() != null) {

@@ -33,7 +33,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
         call.scope().checkBucketOwner(request);
         call.scope().checkDestinations(Destinations.ofFolder(request.string("S3Bucket"), request.string("S3Prefix")));
         ExportFilter filter =
-                ExportFilterRules.parse(request, exchanges.backups().poolVersion());
+                ExportFilterRules.parse(request);
         Groups groups = exchanges.backups().groups();
         return exchanges
                 .tables()
@@ -94,7 +94,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
             throw ApiError.backupTableNotFound(arn);
         }
         call.table(table.name());
-        ExportFilterRules.checkFor(table, filter, exchanges.backups().poolVersion());
+        ExportFilterRules.checkFor(table, filter);
         String request = StructureJson.text(call.request());
         ExportFilterRules.checkRoom(catalogue, table.account(), request);
         long now = exchanges.now();

@@ -1,5 +1,8 @@
 package dev.tepui.storage.feature.importexport.api;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import dev.tepui.storage.wire.shape.TableArn;
 import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
@@ -150,6 +153,23 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
                     .member(
                             "FailureMessage",
                             Account.withLocalNames(job.failure().message()));
+        }
+    }
+
+    /** The ARN of an export or import. {@code table} is the stored name. */
+    private record ImportExportArn(String table, String id) {
+        private static final Pattern FORM =
+                Pattern.compile("arn:[^:]+:dynamodb:[^:]*:[^:]*:table/([^:/]+)/(export|import)/([^:/]+)");
+
+        /** Parses the ARN of an "export" or "import". */
+        static ImportExportArn parse(AccountScope scope, String arn, String kind) {
+            Matcher matcher = FORM.matcher(arn);
+            if (!matcher.matches()
+                    || !TableArn.isName(matcher.group(1))
+                    || !matcher.group(2).equals(kind)) {
+                throw ApiError.validation("Invalid " + Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + " ARN");
+            }
+            return new ImportExportArn(scope.accountIn(arn).qualify(matcher.group(1)), matcher.group(3));
         }
     }
 }

@@ -1,5 +1,11 @@
 package dev.tepui.storage.feature.importexport.api;
 
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletionStage;
+import dev.tepui.storage.wire.shape.Structure;
+import dev.tepui.storage.wire.json.JsonOutput;
+import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.pool.control.catalogue.Backups;
@@ -49,5 +55,38 @@ public final class ImportExportOperations {
                 new JobList(exchanges, "export", "MaxResults", "ExportSummaries", exports::writeSummary),
                 "ListImports",
                 new JobList(exchanges, "import", "PageSize", "ImportSummaryList", imports::writeSummary));
+    }
+
+    /**
+     * ListExports and ListImports: list the jobs of one table or of all. Paginated, newest first.
+     *
+     * @param kind "export" or "import"
+     * @param most the name of the request member with the page size
+     * @param member the name of the response member with the list
+     * @param summary writes one element of the list
+     */
+    private record JobList(ImportExportJobs exchanges, String kind, String most, String member, BiConsumer<JsonOutput, Job> summary)
+            implements Operation {
+        @Override
+        public CompletionStage<ResponseBody> handle(Call call) {
+            Structure request = call.request();
+            String arn = request.string("TableArn");
+            String table = arn == null ? null : call.scope().table(arn);
+            return exchanges.tables().latest().thenApply(catalogue -> {
+                JobPage page = JobPage.of(
+                        catalogue,
+                        kind,
+                        request.number(most),
+                        request.string("NextToken"),
+                        job -> ImportExportJobs.isOf(kind, job)
+                                && job.account().equals(call.account())
+                                && (table == null || table.equals(exchanges.tableOf(job))));
+                return out -> {
+                    out.beginObject().name(member).beginArray();
+                    page.jobs().forEach(job -> summary.accept(out, job));
+                    out.endArray().member("NextToken", page.nextToken()).endObject();
+                };
+            });
+        }
     }
 }

@@ -13,7 +13,6 @@ import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.Tables;
@@ -73,9 +72,6 @@ public record StartBulkPutItems(Tables tables, Backups backups, BulkDescription 
                                 request.output().bucket(), request.output().prefix()));
         if (!backups.hasObjectStore()) {
             throw invalid("Bulk puts need an object store: set spec.objectStore of the StoragePool");
-        }
-        if (!backups.poolVersion().supports(PoolFeature.BULK_PUTS)) {
-            throw invalid(PoolFeature.BULK_PUTS.rejection());
         }
         BulkPut put = new BulkPut(
                 table.name(),

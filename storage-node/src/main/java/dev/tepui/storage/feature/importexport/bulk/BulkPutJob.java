@@ -41,11 +41,11 @@ public final class BulkPutJob implements JobWork {
             Function<String, ObjectStore> buckets,
             Function<String, BulkJournal> journals,
             BulkPutAccess access,
-            Supplier<ApiModel> model,
+            ApiModel model,
             long collectionMaxBytes) {
 
         BulkPutRequest request(Job job) {
-            return BulkPutRequest.of(BulkPutRequest.storedIn((BulkPut) job.work(), model.get()));
+            return BulkPutRequest.of(BulkPutRequest.storedIn((BulkPut) job.work(), model));
         }
     }
 

@@ -11,7 +11,6 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.ItemSize;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.task.TokenBucket;
@@ -144,7 +143,7 @@ final class PartAttempt {
 
     private BulkManifest.Outcome read(ObjectStore.Entry object, long bytesBefore) throws InterruptedException {
         String source = request.input().arnOf(object.name());
-        ObjectRecords content = new ObjectRecords(request.input(), parts.model().get(), input.open(object));
+        ObjectRecords content = new ObjectRecords(request.input(), parts.model(), input.open(object));
         try (content) {
             for (long index = 0; ; index++) {
                 awaitTurn();
@@ -186,9 +185,6 @@ final class PartAttempt {
     }
 
     private Command.BulkOrigin origin(List<Long> positions) {
-        if (!parts.catalogue().get().supports(PoolFeature.BULK_PUT_DEDUPLICATION)) {
-            return null;
-        }
         BulkProgress.Checkpoint last = BulkPutJob.progress(job).checkpoint(part);
         return new Command.BulkOrigin(
                 job.id(), part, Command.BulkOrigin.position(last.objects(), last.records()), positions);

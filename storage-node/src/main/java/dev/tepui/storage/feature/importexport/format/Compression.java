@@ -1,10 +1,11 @@
 package dev.tepui.storage.feature.importexport.format;
 
+import org.apache.commons.io.input.ProxyInputStream;
+import com.github.luben.zstd.ZstdInputStream;
+import com.github.luben.zstd.ZstdIOException;
+import com.github.luben.zstd.Zstd;
 import dev.tepui.storage.model.encoding.GzipInput;
-import io.airlift.compress.v3.MalformedInputException;
-import io.airlift.compress.v3.zstd.ZstdJavaInputStream;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -23,6 +24,11 @@ public enum Compression {
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final int GZIP_MAGIC = 0x8B1F;
     private static final long ZIP_MAGIC = 0x04034B50;
+    private static final long ZSTD_MAGIC = 0xFD2FB528L;
+    private static final long ZSTD_SKIPPABLE_MAGIC = 0x184D2A50L;
+
+    /** 8 MiB, which RFC 8878 recommends for decoders. Compression levels up to 19 stay within it. */
+    private static final int ZSTD_WINDOW_MAX_BITS = 23;
 
     private final String description;
 
@@ -43,7 +49,7 @@ public enum Compression {
         return switch (this) {
             case NONE -> in;
             case GZIP -> new GzipInput(in, BUFFER_BYTES);
-            case ZSTD -> new ZstdErrorStream(new ZstdJavaInputStream(new ZstdFrames(in)));
+            case ZSTD -> new ZstdContent(in);
         };
     }
 
@@ -61,31 +67,27 @@ public enum Compression {
         if (magic == ZIP_MAGIC) {
             throw new IOException("The file is a ZIP archive or a workbook; extract it, or save the sheet as CSV");
         }
-        return (magic & 0xFFFF) == GZIP_MAGIC ? GZIP : ZstdFrames.isMagic(magic) ? ZSTD : NONE;
+        boolean isZstd = magic == ZSTD_MAGIC || (magic & ~0xFL) == ZSTD_SKIPPABLE_MAGIC;
+return (magic & 0xFFFF) == GZIP_MAGIC ? GZIP : isZstd ? ZSTD : NONE;
     }
 
-    /** Converts the library's unchecked exceptions for malformed input to IOExceptions. */
-    private static final class ZstdErrorStream extends FilterInputStream {
-        ZstdErrorStream(InputStream in) {
-            super(in);
+    /** Decompresses with a bounded window, and explains the errors that a user can correct. */
+    private static final class ZstdContent extends ProxyInputStream {
+        ZstdContent(InputStream file) throws IOException {
+            super(new ZstdInputStream(file).setLongMax(ZSTD_WINDOW_MAX_BITS));
         }
 
         @Override
-        public int read() throws IOException {
-            try {
-                return in.read();
-            } catch (MalformedInputException | IndexOutOfBoundsException | IllegalArgumentException e) {
-                throw new IOException(e.getMessage(), e);
+        protected void handleIOException(IOException failure) throws IOException {
+            if (!(failure instanceof ZstdIOException invalid)) {
+                throw failure;
             }
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            try {
-                return in.read(bytes, offset, length);
-            } catch (MalformedInputException | IndexOutOfBoundsException | IllegalArgumentException e) {
-                throw new IOException(e.getMessage(), e);
-            }
+            throw new IOException(
+                    invalid.getErrorCode() == Zstd.errFrameParameterWindowTooLarge()
+                            ? "The file needs a larger Zstandard window, and the limit is 8 MiB; compress it again"
+                                    + " without --long and --ultra"
+                            : "The Zstandard data is damaged or truncated",
+                    failure);
         }
     }
 }

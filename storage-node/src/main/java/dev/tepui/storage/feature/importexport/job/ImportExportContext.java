@@ -13,7 +13,6 @@ import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.wire.shape.ApiModel;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * The dependencies of exports, imports and bulk puts beyond those of other jobs.
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
  * @param access authorizes bulk puts while they run
  */
 public record ImportExportContext(
-        Supplier<ApiModel> model, Provisioning provisioning, String region, BulkPutAccess access) {
+        ApiModel model, Provisioning provisioning, String region, BulkPutAccess access) {
     /** Returns the job implementation for bulk puts. {@code collectionMaxBytes} limits an item collection. */
     public JobWork bulkPuts(PoolMember pool, BackgroundRunner runner, ObjectStores stores, long collectionMaxBytes) {
         return new BulkPutJob(new BulkPutJob.Parts(
@@ -49,7 +48,7 @@ public record ImportExportContext(
                         scratch,
                         pool.tables()::current,
                         new ArchiveEnds(pool.groups(), pool.tables()::current, pool.clock()::timestampMillis)::of,
-                        () -> model.get().input("ExportTableToPointInTime"),
+                        () -> model.input("ExportTableToPointInTime"),
                         pool.clock()),
                 Job.Import.class,
                 new ImportJob(

@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ final class ImportJob implements JobWork {
     private final Tables tables;
     private final ObjectStores stores;
     private final ImportTableCreator newTable;
-    private final Supplier<ApiModel> model;
+    private final ApiModel model;
 
     /** @param model the API model, loaded with all operations of this version; it may not be available immediately */
     ImportJob(
@@ -54,7 +53,7 @@ final class ImportJob implements JobWork {
             Tables tables,
             ObjectStores stores,
             ImportTableCreator newTable,
-            Supplier<ApiModel> model) {
+            ApiModel model) {
         this.groups = groups;
         this.runner = runner;
         this.tables = tables;
@@ -97,7 +96,7 @@ final class ImportJob implements JobWork {
 
     private ImportRequest parseRequest(Job job) {
         byte[] request = ((Job.Import) job.work()).request().getBytes(StandardCharsets.UTF_8);
-        return ImportRequest.of(RequestReader.read(model.get().input("ImportTable"), request), model.get());
+        return ImportRequest.of(RequestReader.read(model.input("ImportTable"), request), model);
     }
 
     /** The folder of error reports, inside the location that the pool or the tenant is confined to. */

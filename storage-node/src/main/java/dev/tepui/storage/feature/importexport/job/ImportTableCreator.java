@@ -56,12 +56,9 @@ record ImportTableCreator(
         return made;
     }
 
-    /** Keeps a former leader that was paused from creating the table again. Null while the pool has no fences. */
+    /** Keeps a former leader that was paused from creating the table again.  */
     private CompletionStage<Fence> fence(Job job) {
-        FencingTokens tokens = new FencingTokens(tables, groups);
-        return tokens.areAvailable()
-                ? tokens.next().thenApply(token -> Fence.of("import/" + job.id(), token))
-                : CompletableFuture.completedFuture(null);
+        return new FencingTokens(tables, groups).next().thenApply(token -> Fence.of("import/" + job.id(), token));
     }
 
     /** Issuing the token has brought this member's catalogue up to date, so a finished job is seen here. */

@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,19 +37,6 @@ import java.util.stream.Collectors;
 public final class MigrationWork implements Worker {
     static final String TASK = "migration";
     static final long PERIOD_MILLIS = 100;
-
-    /**
-     * The dependencies outside the pool.
-     *
-     * @param sources opens a source table
-     * @param objectStores has the buckets of exports
-     * @param model the API model, for parsing exports
-     */
-    public record Parts(
-            Function<SourceSettings, SourceTable> sources,
-            ObjectStores objectStores,
-            Supplier<ApiModel> model,
-            AllowedSources allowed) {}
 
     /** A migration and its last saved progress. */
     public record Status(String table, Migration migration, MigrationProgress progress) {}
@@ -69,15 +55,20 @@ public final class MigrationWork implements Worker {
     private boolean wasLeader;
     private boolean closed;
 
-    public MigrationWork(PoolMember pool, BackgroundRunner runner, Parts parts) {
+    /**
+     * @param sources opens a source table
+     * @param objectStores has the buckets of exports
+     * @param model the API model, for parsing exports
+     */
+    public MigrationWork(PoolMember pool, BackgroundRunner runner, Function<SourceSettings, SourceTable> sources, ObjectStores objectStores, ApiModel model, AllowedSources allowed) {
         PoolTime clock = pool.clock();
         this.context = new MigrationContext(
                 pool.groups(),
                 pool.tables(),
                 runner,
                 clock,
-                source -> parts.sources().apply(settings(source, parts.allowed())),
-                export -> ExportFiles.open(parts.objectStores(), parts.model(), export.bucket(), export.manifestKey()),
+                source -> sources.apply(settings(source, allowed)),
+                export -> ExportFiles.open(objectStores, model, export.bucket(), export.manifestKey()),
                 new PagePermits(Runtime.getRuntime().maxMemory()),
                 new LoadWindow());
         this.leads = () -> pool.leadsWithTime(Replica.CATALOGUE);

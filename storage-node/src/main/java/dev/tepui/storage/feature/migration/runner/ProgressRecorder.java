@@ -104,7 +104,7 @@ final class ProgressRecorder {
 
     void save(Decision decision, Problem problem) throws InterruptedException {
         MigrationProgress progress = progress(decision, problem);
-        Bytes position = RunnerStateCodec.encode(state, session.poolVersion());
+        Bytes position = RunnerStateCodec.encode(state);
         Stages.await(session.save(new MigrationCheckpoint(progress, position)));
         if (problem != null
                 && (saved.problem() == null || !saved.problem().reason().equals(problem.reason()))) {

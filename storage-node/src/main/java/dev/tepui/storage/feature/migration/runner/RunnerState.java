@@ -1,7 +1,6 @@
 package dev.tepui.storage.feature.migration.runner;
 
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.PoolFeature;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -117,18 +116,6 @@ record RunnerState(
 
     RunnerState withoutSums() {
         return verification == null ? this : withVerification(verification.withoutSums());
-    }
-
-    /** Returns as much of the state as all members of a pool can decode. */
-    RunnerState readableIn(int poolVersion) {
-        if (PoolFeature.DEFERRED_MIGRATION_END.isIn(poolVersion)) {
-            return this;
-        }
-        Unapplied all =
-                unapplied.plus(late.unapplied().count(), late.unapplied().records());
-        Unapplied kept = PoolFeature.CUTOVER_TRACKING.isIn(poolVersion) ? all : new Unapplied(all.count(), List.of());
-        return new RunnerState(sourceId, stream, copy, unverified, gap, verification, kept, LateChanges.NONE)
-                .withoutSums();
     }
 
     /** Whether the table is known to lack writes of the source, late or foreign. */

@@ -23,23 +23,19 @@ import java.util.List;
  */
 final class RunnerStateCodec {
     private static final int VERSION = 1;
-    /** From pool version 13. */
-    private static final int WITH_RECORDS = 2;
     /** From pool version 14. */
     private static final int WITH_SUMS_AND_LATE_CHANGES = 3;
 
     private RunnerStateCodec() {}
 
-    /** Encodes what a pool can store. The sums only save reads, so they yield to the positions of very many shards. */
-    static Bytes encode(RunnerState state, int poolVersion) {
-        RunnerState readable = state.readableIn(poolVersion);
-        Bytes all = encode(readable);
-        return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : encode(readable.withoutSums());
+    /** The sums only save reads, so they yield to the positions of very many shards. */
+    static Bytes encode(RunnerState state) {
+Bytes all = write(state);
+return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : write(state.withoutSums());
     }
 
-    static Bytes encode(RunnerState state) {
-        int version = oldestVersionFor(state);
-        BinaryWriter out = new BinaryWriter(256).putByte(version);
+    private static Bytes write(RunnerState state) {
+        BinaryWriter out = new BinaryWriter(256).putByte(WITH_SUMS_AND_LATE_CHANGES);
         out.putOptionalString(state.sourceId()).putOptional(state.stream());
         out.putBoolean(state.copy() != null);
         if (state.copy() != null) {
@@ -48,22 +44,12 @@ final class RunnerStateCodec {
         RunnerState.Verification verification = state.verification();
         out.putBoolean(state.unverified()).putBoolean(state.gap()).putBoolean(verification != null);
         if (verification != null) {
-            put(out, verification, version);
+            put(out, verification);
         }
-        put(out, state.unapplied(), version);
-        if (version == WITH_SUMS_AND_LATE_CHANGES) {
-            LateChanges late = state.late();
-            put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapplied(), version);
-        }
+        put(out, state.unapplied());
+LateChanges late = state.late();
+put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapplied());
         return new Bytes(out.toByteArray());
-    }
-
-    private static int oldestVersionFor(RunnerState state) {
-        boolean hasSums = state.verification() != null && state.verification().sums() != null;
-        if (hasSums || !state.late().equals(LateChanges.NONE)) {
-            return WITH_SUMS_AND_LATE_CHANGES;
-        }
-        return state.unapplied().records().isEmpty() ? VERSION : WITH_RECORDS;
     }
 
     /** Decodes a position; null is the start. */
@@ -110,24 +96,18 @@ final class RunnerStateCodec {
                 records.stream().filter(address -> !address.startsWith("{")).toList());
     }
 
-    private static void put(BinaryWriter out, RunnerState.Verification verification, int version) {
-        put(out.putOptionalString(verification.token()), verification.source());
+    private static void put(BinaryWriter out, RunnerState.Verification verification) {
+put(out.putOptionalString(verification.token()), verification.source());
         put(out, verification.target());
-        out.putVarint(verification.differences());
-        if (version == WITH_SUMS_AND_LATE_CHANGES) {
-            out.putBoolean(verification.sums() != null);
-        }
+        out.putVarint(verification.differences()).putBoolean(verification.sums() != null);
         if (verification.sums() != null) {
             put(out, verification.summed());
             verification.sums().put(out);
         }
     }
 
-    private static void put(BinaryWriter out, RunnerState.Unapplied unapplied, int version) {
-        out.putVarint(unapplied.count());
-        if (version != VERSION) {
-            out.putStrings(unapplied.records());
-        }
+    private static void put(BinaryWriter out, RunnerState.Unapplied unapplied) {
+out.putVarint(unapplied.count()).putStrings(unapplied.records());
     }
 
     private static void put(BinaryWriter out, List<Segment> segments) {

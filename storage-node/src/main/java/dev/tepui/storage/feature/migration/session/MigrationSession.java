@@ -6,7 +6,6 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.Migration;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.AllGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -46,11 +45,6 @@ public final class MigrationSession {
 
     public long epoch() {
         return table.migration().epoch();
-    }
-
-    /** The current pool version. */
-    public int poolVersion() {
-        return migrations.tables().current().poolVersion();
     }
 
     /** The checkpoint as it was when the migration was claimed. */
@@ -94,8 +88,7 @@ public final class MigrationSession {
 
     /** Opens the table. Completes when every group accepts client writes. The session can still save checkpoints. */
     public CompletionStage<Void> cutOver(long nowMillis) {
-        boolean marks = migrations.tables().current().supports(PoolFeature.CUTOVER_TRACKING);
-        return advance(marks ? MigrationAction.CUT_OVER_WITH_MARKS : MigrationAction.CUT_OVER, 0, nowMillis);
+        return advance(MigrationAction.CUT_OVER_WITH_MARKS, 0, nowMillis);
     }
 
     /** Ends a migration that has been removed after its cutover, and this session with it. */

@@ -31,11 +31,6 @@ public record Migrations(Groups groups, Tables tables) {
     }
 
     /** Returns what the runner has last reported, from a nearby replica. */
-    public CompletionStage<MigrationProgress> progress(Table table) {
-        return progress(groups, table);
-    }
-
-    /** Like {@link #progress(Table)}, for a caller that has only the groups. */
     public static CompletionStage<MigrationProgress> progress(Groups groups, Table table) {
         return checkpoint(groups, table, false).thenApply(MigrationCheckpoint::progress);
     }

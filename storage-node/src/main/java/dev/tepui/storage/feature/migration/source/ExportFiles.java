@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * A full export in DynamoDB's layout, read from the pool's object store under the same rules as an import. The data
@@ -50,7 +49,7 @@ public final class ExportFiles implements SourceExport {
     private final InputFormat format;
     private final List<DataFile> files;
 
-    private ExportFiles(ObjectStore bucket, Supplier<ApiModel> model, String folder) {
+    private ExportFiles(ObjectStore bucket, ApiModel model, String folder) {
         this.bucket = bucket;
         String name = folder + SUMMARY;
         summary = read(name, () -> JSON.readTree(manifest(name)));
@@ -63,7 +62,7 @@ public final class ExportFiles implements SourceExport {
             throw unusable(name, "it has no valid exportTime");
         }
         format = switch (summary.path("outputFormat").asText()) {
-            case "DYNAMODB_JSON" -> InputFormat.DynamoDbJson.of(model.get());
+            case "DYNAMODB_JSON" -> InputFormat.DynamoDbJson.of(model);
             case "ION" -> new InputFormat.Ion();
             default -> throw unusable(name, "its outputFormat is neither DYNAMODB_JSON nor ION");
         };
@@ -75,7 +74,7 @@ public final class ExportFiles implements SourceExport {
     }
 
     /** Reads the manifests of an export. {@code manifestKey} is the name of its {@code manifest-summary.json}. */
-    public static SourceExport open(ObjectStores stores, Supplier<ApiModel> model, String bucket, String manifestKey) {
+    public static SourceExport open(ObjectStores stores, ApiModel model, String bucket, String manifestKey) {
         if (!manifestKey.equals(SUMMARY) && !manifestKey.endsWith("/" + SUMMARY)) {
             throw unusable(manifestKey, "manifestKey must name the export's " + SUMMARY);
         }

@@ -21,9 +21,8 @@ final class SelectRanges {
     /**
      * One range to read.
      *
-     * @param segment the number by which a NextToken refers to this range. Earlier releases read some statements with
-     *     fewer, wider ranges and a filter. The ranges within one of theirs share its number, so a token is valid on
-     *     every member during a rolling upgrade.
+     * @param segment the number by which a NextToken refers to this range. The ranges of a partition may share one.
+     *     Members of the previous release read the same tokens, so the numbering must stay.
      */
     record Range(int segment, KeyCodec.Range positions) {}
 

@@ -89,7 +89,7 @@ public final class ForwardedRequests {
         private CompletionStage<Operation.ResponseBody> start(byte[] body) {
             call = parts.dispatcher().read(visit.authenticate(body), entry, body, memory);
             admission = parts.dispatcher().requireAdmission(call, RequestOrigin.REMOTE, timeline);
-            parts.dispatcher().identify(call, Invocation.of(head::header));
+            call.setInvocation(Invocation.of(head::header));
             return visit.permit(call, entry)
                     .thenCompose(permitted -> entry.operation().handle(call));
         }

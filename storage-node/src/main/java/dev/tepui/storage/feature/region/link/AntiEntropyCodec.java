@@ -6,7 +6,6 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.VersionTimestampCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
-import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.ItemVersionSummary;
 import dev.tepui.storage.model.region.SliceDigests;
 import java.util.List;
@@ -16,10 +15,8 @@ import java.util.stream.LongStream;
  * The binary format of the anti-entropy queries and responses that regions exchange.
  *
  * <pre>
- * question  01 · 1 Sum, 2 Find · table · its identifier there · fields
- *   1       time varint · where it begins, optional
- *   2       (key · timestamp · whether there is an item 1) …
- *   80      as 1, for sums that cover the content of the items
+ * question  01 · 80 Sum, 81 Find · table · its identifier there · fields
+ *   80      time varint · where it begins, optional
  *   81      (key · timestamp · whether there is an item 1 · digest 8) …
  * response  01 · 1 Sums, 2 Missing · fields
  *   1       8 for each of the 4,096 slices · where the next part begins, optional
@@ -42,7 +39,7 @@ final class AntiEntropyCodec {
     static byte[] encode(AntiEntropyQuery question) {
         BinaryWriter out = new BinaryWriter(256)
                 .putByte(VERSION)
-                .putByte(kindOf(question))
+                .putByte(question instanceof AntiEntropyQuery.Sum ? SUM_WITH_CONTENT : FIND_WITH_CONTENT)
                 .putString(question.table())
                 .putString(question.tableId());
         switch (question) {
@@ -51,47 +48,35 @@ final class AntiEntropyCodec {
                 out.putVarint(find.items().size());
                 for (ItemVersionSummary item : find.items()) {
                     VersionTimestampCodec.put(out.putBytes(item.key().array()), item.stamp())
-                            .putBoolean(item.exists());
-                    if (find.withContent()) {
-                        out.putLong(item.digest());
-                    }
+                            .putBoolean(item.exists()).putLong(item.digest());
                 }
             }
         }
         return out.toByteArray();
     }
 
-    private static int kindOf(AntiEntropyQuery question) {
-        return switch (question) {
-            case AntiEntropyQuery.Sum sum -> sum.withContent() ? SUM_WITH_CONTENT : SUM;
-            case AntiEntropyQuery.Find find -> find.withContent() ? FIND_WITH_CONTENT : FIND;
-        };
-    }
-
     /** Decodes a request. Throws EncodingException with a human-readable message if this release does not know it. */
     static AntiEntropyQuery decode(byte[] bytes) {
         BinaryReader in = new BinaryReader(bytes);
-        int kind = kind(in);
-        String table = in.getString();
+        int kind = kind(in, List.of(SUM_WITH_CONTENT, FIND_WITH_CONTENT));
+String table = in.getString();
         String tableId = in.getString();
-        boolean withContent = kind == SUM_WITH_CONTENT || kind == FIND_WITH_CONTENT;
-        AntiEntropyQuery question = kind == SUM || kind == SUM_WITH_CONTENT
-                ? new AntiEntropyQuery.Sum(table, tableId, in.getVarint(), in.getOptional(), withContent)
+        AntiEntropyQuery question = kind == SUM_WITH_CONTENT
+                ? new AntiEntropyQuery.Sum(table, tableId, in.getVarint(), in.getOptional())
                 : new AntiEntropyQuery.Find(
                         table,
                         tableId,
-                        in.getList(ItemBatchCodec.ITEMS_MAX, item -> getItem(item, withContent)),
-                        withContent);
+                        in.getList(ItemBatchCodec.ITEMS_MAX, AntiEntropyCodec::getItem));
         in.expectEnd();
         return question;
     }
 
-    private static ItemVersionSummary getItem(BinaryReader in, boolean withContent) {
+    private static ItemVersionSummary getItem(BinaryReader in) {
         return new ItemVersionSummary(
                 new Bytes(in.getBytes()),
                 VersionTimestampCodec.getTimestamp(in),
                 in.getBoolean(),
-                withContent ? in.getLong() : ContentDigest.NONE);
+                in.getLong());
     }
 
     static byte[] encode(AntiEntropyQuery.Response response) {
@@ -118,8 +103,8 @@ final class AntiEntropyCodec {
     /** Decodes a response. Throws like {@link #decode}. */
     static AntiEntropyQuery.Response decodeResponse(byte[] bytes) {
         BinaryReader in = new BinaryReader(bytes);
-        int kind = kind(in);
-        AntiEntropyQuery.Response response = kind == SUM
+        int kind = kind(in, List.of(SUM, FIND, FIND_WITH_CONTENT));
+AntiEntropyQuery.Response response = kind == SUM
                 ? new AntiEntropyQuery.Sums(
                         new SliceDigests(LongStream.generate(in::getLong)
                                 .limit(SliceDigests.COUNT)
@@ -138,11 +123,11 @@ final class AntiEntropyCodec {
         return new AntiEntropyQuery.Conflict(Math.toIntExact(in.getVarint()), in.getLong());
     }
 
-    private static int kind(BinaryReader in) {
+    private static int kind(BinaryReader in, List<Integer> known) {
         int version = in.getByte();
         int kind = in.getByte();
         if (version != VERSION
-                || !List.of(SUM, FIND, SUM_WITH_CONTENT, FIND_WITH_CONTENT).contains(kind)) {
+                || !known.contains(kind)) {
             throw new EncodingException(
                     "this release does not support anti-entropy messages of version " + version + " and kind " + kind);
         }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.region.link;
 
+import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
@@ -8,10 +9,6 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
-import io.airlift.compress.v3.MalformedInputException;
-import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
-import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
-import java.util.Arrays;
 
 /**
  * The wire format of a batch of items that is replicated to another region.
@@ -40,14 +37,7 @@ final class ItemBatchCodec {
     private ItemBatchCodec() {}
 
     static byte[] encode(ItemBatch batch) {
-        BinaryWriter content = content(batch);
-        ZstdJavaCompressor compressor = new ZstdJavaCompressor();
-        byte[] header =
-                new BinaryWriter(6).putByte(VERSION).putVarint(content.size()).toByteArray();
-        int room = compressor.maxCompressedLength(content.size());
-        byte[] out = Arrays.copyOf(header, header.length + room);
-        int length = compressor.compress(content.buffer(), 0, content.size(), out, header.length, room);
-        return Arrays.copyOf(out, header.length + length);
+        return ZstdBlock.put(new BinaryWriter(256).putByte(VERSION), content(batch)).toByteArray();
     }
 
     static BinaryWriter content(ItemBatch batch) {
@@ -72,21 +62,7 @@ final class ItemBatchCodec {
         if (version != VERSION) {
             throw new EncodingException("this release does not support item batches of version " + version);
         }
-        long length = in.getVarint();
-        if (length < 0 || length > CONTENT_MAX_BYTES) {
-            throw new EncodingException("the item batch has an invalid length of " + length + " bytes");
-        }
-        byte[] content = new byte[(int) length];
-        try {
-            int got = new ZstdJavaDecompressor()
-                    .decompress(bytes, in.position(), in.remaining(), content, 0, content.length);
-            if (got != length) {
-                throw new EncodingException("the item batch has " + got + " bytes instead of " + length);
-            }
-        } catch (MalformedInputException broken) {
-            throw new EncodingException("cannot decompress the item batch: " + broken.getMessage());
-        }
-        BinaryReader unpacked = new BinaryReader(content);
+        BinaryReader unpacked = ZstdBlock.get(in, CONTENT_MAX_BYTES);
         ItemBatch batch = new ItemBatch(
                 unpacked.getString(), unpacked.getString(), unpacked.getList(ITEMS_MAX, ItemBatchCodec::item));
         unpacked.expectEnd();

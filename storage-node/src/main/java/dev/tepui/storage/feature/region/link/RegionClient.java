@@ -155,7 +155,7 @@ public final class RegionClient implements RegionLink, AutoCloseable {
                 region,
                 connection(region)
                         .ask(HttpMethod.POST, RegionServer.HANDSHAKE, RegionJson.write(handshake), HANDSHAKE_MILLIS),
-                RegionJson::handshake);
+                RegionJson::handshakeResponse);
     }
 
     @Override

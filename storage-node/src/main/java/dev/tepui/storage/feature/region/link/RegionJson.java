@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.region.link;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.tepui.storage.model.pool.Fence;
@@ -55,9 +56,9 @@ public final class RegionJson {
                 .beginObject()
                 .member(REGION, handshake.region())
                 .member("nowMillis", handshake.nowMillis());
-        if (handshake.poolVersion() > 0) {
-            out.member(POOL_VERSION, handshake.poolVersion());
-        }
+if (handshake.poolVersion() > 0) {
+out.member(POOL_VERSION, handshake.poolVersion());
+}
         if (!handshake.restores().isEmpty()) {
             out.name(RESTORES).beginArray();
             handshake.restores().forEach(restore -> write(out, restore));
@@ -136,6 +137,15 @@ public final class RegionJson {
                         new TreeSet<>(texts(json, KEPT))));
     }
 
+    /** Rejects the response of a pool that is older than the previous release, so that no table joins it. */
+    static RegionHandshake handshakeResponse(Buffer body) {
+        RegionHandshake response = handshake(body);
+        if (response.poolVersion() < PoolVersion.PREVIOUS) {
+            throw new IllegalArgumentException("the pool in " + response.region() + " has a version below " + PoolVersion.PREVIOUS + "; upgrade it");
+        }
+        return response;
+    }
+
     private static SharedTable table(JsonObject json) {
         Map<String, Link> links = new TreeMap<>();
         JsonObject all = json.getJsonObject("links", new JsonObject());
@@ -176,7 +186,7 @@ public final class RegionJson {
         return out.endObject().endObject().toBytes();
     }
 
-    /** Leaves the request's object open. Older releases ignore the fence next to it. */
+    /** Leaves the request's object open. */
     private static void writeMembers(JsonText out, RegionRequest demand) {
         switch (demand) {
             case RegionRequest.Fenced(var fenced, var fence) -> {

@@ -44,7 +44,7 @@ public record AntiEntropyResponder(Groups groups, Supplier<Catalogue> catalogue,
 
     private CompletionStage<AntiEntropyQuery.Response> sum(
             TableVersionScanner places, AntiEntropyQuery.Sum question, Bytes begin, SliceDigests sums, int pages) {
-        return places.from(begin, question.withContent())
+        return places.from(begin)
                 .thenApplyAsync(
                         page -> {
                             page.places().stream()

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *       and resends the ones that are still missing.
  * </ol>
  *
- * <p>If both pools support it, item content is compared too. If version timestamps are equal, the content with the
+ * <p>Item content is compared too. If version timestamps are equal, the content with the
  * greater digest wins, and the region that has it resends it with a new version timestamp.
  *
  * <p>Each region finds only its own versions that others lack; together, the regions find all differences. While
@@ -60,13 +59,6 @@ final class AntiEntropyRun {
     private static final long SKEW_MILLIS = 5_000;
 
     private static final int POLLS_MAX = 60;
-
-    /**
-     * The dependencies of a run.
-     *
-     * @param regionsWithDigests the regions with which item content can be compared
-     */
-    record Parts(Groups groups, RegionLink link, Waiter waiting, Set<String> regionsWithDigests) {}
 
     /** Blocking waits and the clock. It is a port so that tests can control time. */
     interface Waiter {
@@ -101,7 +93,9 @@ final class AntiEntropyRun {
         }
     }
 
-    private final Parts parts;
+    private final Groups groups;
+private final RegionLink link;
+private final Waiter waiter;
     private final Table table;
     private final TableVersionScanner places;
     private final long beforeMillis;
@@ -114,10 +108,12 @@ final class AntiEntropyRun {
      *
      * @param beforeMillis only versions written before this time are compared; later ones may be in flight
      */
-    AntiEntropyRun(Parts parts, Table table, long beforeMillis) {
-        this.parts = parts;
+    AntiEntropyRun(Groups groups, RegionLink link, Waiter waiter, Table table, long beforeMillis) {
+        this.groups = groups;
+this.link = link;
+this.waiter = waiter;
         this.table = table;
-        this.places = new TableVersionScanner(parts.groups(), table);
+        this.places = new TableVersionScanner(groups, table);
         this.beforeMillis = beforeMillis;
     }
 
@@ -126,25 +122,17 @@ final class AntiEntropyRun {
      * omitted.
      */
     Map<String, Long> run(List<TableReplica> others) {
-        SliceDigests stamps = new SliceDigests();
         SliceDigests contents = new SliceDigests();
-        boolean needsStamps = !others.stream().allMatch(this::withContent);
         forEachPage(page -> {
             purgeTombstones(page);
             page.places().stream()
                     .filter(place -> place.deletedMillis() == 0 && isOld(place))
                     .map(TableVersionScanner::summaryOf)
-                    .forEach(item -> {
-                        contents.add(item.key(), item.stamp(), item.digest());
-                        if (needsStamps) {
-                            stamps.add(item.key(), item.stamp());
-                        }
-                    });
+                    .forEach(item -> contents.add(item.key(), item.stamp(), item.digest()));
         });
         for (TableReplica other : others) {
-            SliceDigests own = withContent(other) ? contents : stamps;
             missing.put(other.tableId(), 0L);
-            attempt(other, () -> differing.put(other, own.differingFrom(sumsOf(other))));
+            attempt(other, () -> differing.put(other, contents.differingFrom(sumsOf(other))));
         }
         differing.values().removeIf(BitSet::isEmpty);
         if (!differing.isEmpty()) {
@@ -154,19 +142,15 @@ final class AntiEntropyRun {
         return missing;
     }
 
-    private boolean withContent(TableReplica other) {
-        return parts.regionsWithDigests().contains(other.region());
-    }
-
     private void forEachPage(Consumer<TableVersionScanner.Page> use) {
         Bytes next = null;
         do {
-            long begun = parts.waiting().nowMillis();
-            TableVersionScanner.Page page = parts.waiting()
-                    .await(places.from(next, !parts.regionsWithDigests().isEmpty()));
+            long begun = waiter.nowMillis();
+            TableVersionScanner.Page page = waiter
+                    .await(places.from(next));
             use.accept(page);
             next = page.next();
-            parts.waiting().rest(begun);
+            waiter.rest(begun);
         } while (next != null);
     }
 
@@ -198,7 +182,7 @@ final class AntiEntropyRun {
                 .map(StampedPlace::place)
                 .toList();
         if (!forgotten.isEmpty()) {
-            parts.waiting()
+            waiter
                     .await(places.write(
                             page.group(), new Command.ForgetStamps(table.number(), forgotten, forgetMillis)));
         }
@@ -208,21 +192,21 @@ final class AntiEntropyRun {
         SliceDigests sums = new SliceDigests();
         Bytes next = null;
         do {
-            long begun = parts.waiting().nowMillis();
+            long begun = waiter.nowMillis();
             AntiEntropyQuery.Sum question =
-                    new AntiEntropyQuery.Sum(table.name(), other.tableId(), beforeMillis, next, withContent(other));
+                    new AntiEntropyQuery.Sum(table.name(), other.tableId(), beforeMillis, next);
             if (!(ask(other, question) instanceof AntiEntropyQuery.Sums part)) {
                 throw new UnreachableException(other.region() + " sent an unexpected response");
             }
             sums.add(part.slices());
             next = part.next();
-            parts.waiting().rest(begun);
+            waiter.rest(begun);
         } while (next != null);
         return sums;
     }
 
     private AntiEntropyQuery.Response ask(TableReplica other, AntiEntropyQuery question) {
-        return parts.waiting().await(parts.link().compare(other.region(), question));
+        return waiter.await(link.compare(other.region(), question));
     }
 
     private void collectDivergedItems(TableVersionScanner.Page page) {
@@ -247,7 +231,7 @@ final class AntiEntropyRun {
     /** Resends the listed items that a region lacks. */
     private void repair(TableReplica other) {
         List<LocatedItem> items = candidates.remove(other);
-        long namedMillis = parts.waiting().nowMillis();
+        long namedMillis = waiter.nowMillis();
         List<LocatedItem> suspects =
                 items == null ? List.of() : differences(other, items).all();
         if (suspects.isEmpty()) {
@@ -269,14 +253,14 @@ final class AntiEntropyRun {
     private void restamp(int group, List<StampedPlace> winners) {
         int done = 0;
         while (done < winners.size()) {
-            done += parts.waiting().await(places.restamp(group, winners.subList(done, winners.size())));
+            done += waiter.await(places.restamp(group, winners.subList(done, winners.size())));
         }
     }
 
     private void repeat(int group, List<StampedPlace> items) {
         List<Bytes> again = items.stream().map(StampedPlace::place).toList();
         for (List<Bytes> part : Batches.of(again, ENTRY_ITEMS_MAX)) {
-            parts.waiting().await(places.write(group, new Command.RepeatItems(table.number(), part)));
+            waiter.await(places.write(group, new Command.RepeatItems(table.number(), part)));
         }
     }
 
@@ -284,8 +268,7 @@ final class AntiEntropyRun {
         AntiEntropyQuery.Find question = new AntiEntropyQuery.Find(
                 table.name(),
                 other.tableId(),
-                items.stream().map(LocatedItem::item).toList(),
-                withContent(other));
+                items.stream().map(LocatedItem::item).toList());
         if (!(ask(other, question) instanceof AntiEntropyQuery.Missing response)) {
             throw new UnreachableException(other.region() + " sent an unexpected response");
         }
@@ -302,12 +285,12 @@ final class AntiEntropyRun {
     private void awaitDelivery(TableReplica other, long beforeMillis) {
         String capture = ConsumerPropagationStep.captureOf(other);
         for (int poll = 0; poll < POLLS_MAX; poll++) {
-            parts.waiting().settle();
-            long oldest = parts.waiting()
-                    .await(Backlog.of(parts.groups(), table.number(), capture))
+            waiter.settle();
+            long oldest = waiter
+                    .await(Backlog.of(groups, table.number(), capture))
                     .oldestAtMillis();
             boolean isSent = oldest == 0 || oldest > beforeMillis + SKEW_MILLIS;
-            if (isSent && !parts.waiting().await(new ReplicationProgress(parts.groups(), table, other).isCopying())) {
+            if (isSent && !waiter.await(new ReplicationProgress(groups, table, other).isCopying())) {
                 return;
             }
         }

@@ -5,7 +5,6 @@ import dev.tepui.storage.feature.region.replication.AntiEntropyRun.Waiter;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.TombstoneWatermark;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableReplica;
@@ -20,16 +19,12 @@ import dev.tepui.storage.task.Stages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +49,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     private final RegionObserver observer;
     private final BackgroundRunner runner;
     private final long periodMillis;
-    private final Function<String, OptionalInt> peerVersions;
     private final Waiter waiter = new BlockingWaiter();
     private final PeriodicTask task;
 
@@ -66,7 +60,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
      *
      * @param leads whether this node leads the catalogue
      * @param periodMillis the interval between runs for each table
-     * @param peerVersions the pool version that a region has announced; empty until it has responded
      */
     public AntiEntropyScheduler(
             Groups groups,
@@ -76,8 +69,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
             PoolTime poolTime,
             RegionObserver observer,
             BackgroundRunner runner,
-            long periodMillis,
-            Function<String, OptionalInt> peerVersions) {
+            long periodMillis) {
         this.groups = groups;
         this.tables = tables;
         this.leads = leads;
@@ -86,7 +78,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         this.observer = observer;
         this.runner = runner;
         this.periodMillis = periodMillis;
-        this.peerVersions = peerVersions;
         Executor executor = runner.lane("anti-entropy", 1);
         this.task = new PeriodicTask(
                         "region-anti-entropy",
@@ -127,7 +118,6 @@ public final class AntiEntropyScheduler implements AutoCloseable {
         List<TableReplica> ready = replicas.receiving().stream()
                 .filter(TableReplica::isCopied)
                 .filter(other -> link.contact(other.region()).reachable())
-                .filter(other -> peerVersions.apply(other.region()).isPresent())
                 .toList();
         long before = nowMillis - Math.min(QUIET_MAX_MILLIS, periodMillis);
         if (replicas.desiredVersioning() != null
@@ -145,14 +135,7 @@ public final class AntiEntropyScheduler implements AutoCloseable {
     }
 
     private void compare(Table table, List<TableReplica> ready, long beforeMillis) {
-        int version = tables.current().poolVersion();
-        Set<String> withDigests = ready.stream()
-                .map(TableReplica::region)
-                .filter(region -> PoolFeature.REGION_DIGESTS.isIn(
-                        Math.min(version, peerVersions.apply(region).orElse(0))))
-                .collect(Collectors.toSet());
-        AntiEntropyRun.Parts with = new AntiEntropyRun.Parts(groups, link, waiter, withDigests);
-        Map<String, Long> missing = new AntiEntropyRun(with, table, beforeMillis).run(ready);
+        Map<String, Long> missing = new AntiEntropyRun(groups, link, waiter, table, beforeMillis).run(ready);
         for (TableReplica other : ready) {
             long items = missing.getOrDefault(other.tableId(), 0L);
             if (items > 0) {

@@ -8,7 +8,6 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.table.LocalIndexes;
@@ -81,7 +80,6 @@ public final class InboundItemRouter {
         KeyCodec codec = KeyCodec.of(table);
         long latest = poolTime.millis().orElse(Long.MAX_VALUE - RegionConsumer.AHEAD_MAX_MILLIS)
                 + RegionConsumer.AHEAD_MAX_MILLIS;
-        boolean recordsOrigin = catalogue.get().supports(PoolFeature.LOCAL_SINKS);
         List<ArrivedItem> items = new ArrayList<>(versions.size());
         for (RegionalItem version : versions) {
             KeyCodec.Key key = codec.place(version.key());
@@ -98,7 +96,7 @@ public final class InboundItemRouter {
                                 + " s ahead of the receiving region's clock; check the clocks of both regions");
             }
             items.add(new ArrivedItem(
-                    key.hash(), version, recordsOrigin ? version.stamp().origin(sender) : null));
+                    key.hash(), version, version.stamp().origin(sender)));
         }
         return items;
     }

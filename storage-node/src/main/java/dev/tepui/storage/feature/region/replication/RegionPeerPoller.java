@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.region.replication;
 
+import dev.tepui.storage.task.Stages;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
@@ -19,14 +21,12 @@ import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
-import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * the other regions with handshakes, applies {@link ReplicaJoinPlanner}, and records the result in the catalogue.
  * Groups, deliveries and clients act on that record. All other state is in memory, and a new leader rebuilds it.
  */
-public final class RegionPeerPoller {
+public final class RegionPeerPoller extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(RegionPeerPoller.class);
     private static final long PERIOD_MILLIS = 1_000;
 
@@ -57,14 +57,12 @@ public final class RegionPeerPoller {
      *     others
      * @param tried the IDs of the tables in a later handshake that got no response
      * @param atMillis the time since which the region has been silent
-     * @param poolVersion see {@link RegionHandshake#poolVersion}
      */
     private record PeerState(
             Map<String, SharedTable> tables,
             Set<String> responded,
             Set<String> tried,
             long atMillis,
-            int poolVersion,
             List<SharedRestore> restores,
             Set<String> kept) {
         RemoteReplicaView about(Table table, long nowMillis) {
@@ -75,7 +73,6 @@ public final class RegionPeerPoller {
                             hasResponded,
                             hasResponded ? tables.get(table.name()) : null,
                             nowMillis - atMillis,
-                            poolVersion,
                             kept)
                     : RemoteReplicaView.UNKNOWN;
         }
@@ -89,7 +86,6 @@ public final class RegionPeerPoller {
     private final PoolTime poolTime;
     private final Scheduler scheduler;
     private final SharedSettingsSync settings;
-    private final PeriodicTask task;
     private final Map<String, PeerState> peerStates = new ConcurrentHashMap<>();
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
@@ -112,6 +108,7 @@ public final class RegionPeerPoller {
             PoolTime poolTime,
             Scheduler scheduler,
             SharedSettingsSync settings) {
+super("region-peer-polling", PERIOD_MILLIS, scheduler);
         this.here = here;
         this.link = link;
         this.groups = groups;
@@ -120,28 +117,13 @@ public final class RegionPeerPoller {
         this.poolTime = poolTime;
         this.scheduler = scheduler;
         this.settings = settings;
-        this.task = new PeriodicTask("region-peer-polling", PERIOD_MILLIS, scheduler, this::round);
+        
     }
 
-    /** Starts the task. */
-    public void start() {
-        task.start();
-    }
-
-    /** Stops the task. */
-    public void close() {
-        task.close();
-    }
-
-    /** See {@link RegionHandshake#poolVersion}; empty until the region has responded to this leader. */
-    OptionalInt poolVersionOf(String region) {
-        PeerState last = peerStates.get(region);
-        return last == null || last.responded().isEmpty() ? OptionalInt.empty() : OptionalInt.of(last.poolVersion());
-    }
-
-    private CompletionStage<Void> round() {
+    @Override
+    protected CompletionStage<Void> round() {
         Catalogue catalogue = this.tables.current();
-        if (!leads.getAsBoolean() || !catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
+        if (!leads.getAsBoolean() ) {
             peerStates.clear();
             leavingSince.clear();
             return CompletableFuture.completedFuture(null);
@@ -167,10 +149,8 @@ public final class RegionPeerPoller {
                         .collect(Collectors.toMap(
                                 region -> region, region -> known.get(region).restores())));
         // A failing table does not block the others.
-        return CompletableFuture.allOf(shared.stream()
-                .map(table -> reconcile(table, own.get(table.name()), neighbours(regions, known, table), restores)
-                        .toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+        return Stages.all(shared.stream()
+                .map(table -> reconcile(table, own.get(table.name()), neighbours(regions, known, table), restores)));
     }
 
     /** Joins a table and its staged generation with their counterparts, and advances its restore in place. */
@@ -228,18 +208,16 @@ public final class RegionPeerPoller {
                                 asked,
                                 Set.of(),
                                 now,
-                                response.poolVersion(),
                                 response.restores(),
                                 kept);
                     }
                     return before == null
-                            ? new PeerState(Map.of(), Set.of(), asked, now, 0, List.of(), Set.of())
+                            ? new PeerState(Map.of(), Set.of(), asked, now, List.of(), Set.of())
                             : new PeerState(
                                     before.tables(),
                                     before.responded(),
                                     asked,
                                     before.atMillis(),
-                                    before.poolVersion(),
                                     before.restores(),
                                     before.kept());
                 });

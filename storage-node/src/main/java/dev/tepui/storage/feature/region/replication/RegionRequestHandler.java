@@ -3,8 +3,6 @@ package dev.tepui.storage.feature.region.replication;
 import dev.tepui.storage.feature.region.link.RegionHost;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
-import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
@@ -28,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +38,7 @@ public final class RegionRequestHandler implements RegionHost {
     private final String here;
     private final Tables tables;
     private final Provisioning provisioning;
-    private final Supplier<TableDefinitionJson> definitions;
+    private final TableDefinitionJson definitions;
     private final PoolTime poolTime;
     private final AntiEntropyResponder comparisons;
     private final FinalReplicationStep last;
@@ -55,7 +52,7 @@ public final class RegionRequestHandler implements RegionHost {
             String here,
             Tables tables,
             Provisioning provisioning,
-            Supplier<TableDefinitionJson> definitions,
+            TableDefinitionJson definitions,
             PoolTime poolTime,
             AntiEntropyResponder comparisons,
             FinalReplicationStep last) {
@@ -87,18 +84,13 @@ public final class RegionRequestHandler implements RegionHost {
 
     private CompletionStage<RegionRequest.Outcome> asked(String region, RegionRequest demand, Attempt attemptOrNull) {
         return tables.latest().thenCompose(catalogue -> {
-            if (!catalogue.supports(PoolFeature.GLOBAL_TABLES)) {
-                return rejected(Kind.VALIDATION, PoolFeature.GLOBAL_TABLES.rejection());
-            }
             Table table = catalogue.get(demand.table());
             return switch (demand) {
                 case RegionRequest.Create create -> create(region, create, table, attemptOrNull);
                 case RegionRequest.Name name -> nameAfterReplication(region, name, table, attemptOrNull);
                 case RegionRequest.Delete ignored -> delete(region, table, attemptOrNull);
-                case RegionRequest.Fenced(var fenced, var fence) -> {
-                    Fence known = catalogue.supports(PoolFeature.FENCES) ? fence : null;
-                    yield tables.raise(known).thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(known)));
-                }
+                case RegionRequest.Fenced(var fenced, var fence) ->
+tables.raise(fence).thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(fence)));
             };
         });
     }
@@ -128,7 +120,6 @@ public final class RegionRequestHandler implements RegionHost {
                     : rejected(Kind.VALIDATION, ReplicaErrors.exists(create.table()));
         }
         TableDefinition definition = definitions
-                .get()
                 .read(create.definition().getBytes(StandardCharsets.UTF_8))
                 .withReplicas(create.regions().stream()
                         .filter(other -> !other.equals(here))

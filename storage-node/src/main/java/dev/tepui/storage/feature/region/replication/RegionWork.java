@@ -16,7 +16,6 @@ import dev.tepui.storage.wire.json.TableDefinitionJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * Creates, starts and stops a node's tasks for global tables, and provides its handlers for requests from other
@@ -29,7 +28,7 @@ public final class RegionWork implements Worker {
      * @param here this region
      * @param link the link to other regions
      * @param provisioning creates and updates tables
-     * @param definitions parses table definitions from other regions; may not be available immediately
+     * @param definitions parses table definitions from other regions
      * @param observer is notified of replication events
      * @param compareMillis the anti-entropy interval for each table
      * @param awayMillis how long changes are retained for a region before all items are resent to it instead
@@ -38,7 +37,7 @@ public final class RegionWork implements Worker {
             String here,
             RegionLink link,
             Provisioning provisioning,
-            Supplier<TableDefinitionJson> definitions,
+            TableDefinitionJson definitions,
             RegionObserver observer,
             long compareMillis,
             long awayMillis) {}
@@ -86,8 +85,7 @@ public final class RegionWork implements Worker {
                 pool.clock(),
                 outside.observer(),
                 runner,
-                outside.compareMillis(),
-                peerPoller::poolVersionOf);
+                outside.compareMillis());
         backlogLimiter = new RegionBacklogLimiter(
                 pool.groups(),
                 pool.tables(),

@@ -3,7 +3,6 @@ package dev.tepui.storage.feature.region.replication;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.SharedRestore;
@@ -104,9 +103,6 @@ record RegionalRestores(String here, Catalogue catalogue, Map<String, List<Share
             RestoreAction action =
                     staged.generation().isRequestedHere() ? lead(staged, table, others) : follow(staged, table, others);
             return Optional.ofNullable(action).map(due -> new Command.AdvanceRestore(staged.number(), due, nowMillis));
-        }
-        if (!catalogue.supports(PoolFeature.RESTORE_IN_PLACE)) {
-            return Optional.empty();
         }
         return others.entrySet().stream()
                 .flatMap(other -> toFollow(table, other.getKey(), other.getValue()).stream())

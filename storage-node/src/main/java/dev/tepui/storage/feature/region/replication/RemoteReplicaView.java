@@ -10,7 +10,6 @@ import java.util.Set;
  * @param hasResponded whether it has responded at least once
  * @param table the table in its last response; null if it has no such table
  * @param silentMillis the time since its last response
- * @param poolVersion the pool version in its last response; 0 if it has announced none
  * @param kept the IDs of the deleted tables that it keeps
  */
 record RemoteReplicaView(
@@ -18,18 +17,17 @@ record RemoteReplicaView(
         boolean hasResponded,
         SharedTable table,
         long silentMillis,
-        int poolVersion,
         Set<String> kept) {
     /** The view of a region that keeps no deleted table. */
-    RemoteReplicaView(boolean isAsked, boolean hasResponded, SharedTable table, long silentMillis, int poolVersion) {
-        this(isAsked, hasResponded, table, silentMillis, poolVersion, Set.of());
+    RemoteReplicaView(boolean isAsked, boolean hasResponded, SharedTable table, long silentMillis) {
+        this(isAsked, hasResponded, table, silentMillis, Set.of());
     }
 
     /** The view of a region that has not been asked yet. */
-    static final RemoteReplicaView UNKNOWN = new RemoteReplicaView(false, false, null, 0, 0);
+    static final RemoteReplicaView UNKNOWN = new RemoteReplicaView(false, false, null, 0);
 
     /** The same region with another generation of the table; null for none. */
     RemoteReplicaView with(SharedTable generation) {
-        return new RemoteReplicaView(isAsked, hasResponded, generation, silentMillis, poolVersion, kept);
+        return new RemoteReplicaView(isAsked, hasResponded, generation, silentMillis, kept);
     }
 }

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.region.replication;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.TombstoneWatermark;
@@ -198,15 +197,6 @@ record ReplicaJoinPlanner(
                     Status.CREATION_FAILED,
                     "The tables in " + String.join(" and ", conflicting)
                             + " have items of their own and are never merged: keep one, and recreate the others empty");
-        }
-        if (hasFirstItems()
-                && !present().isFilled()
-                && !PoolFeature.RESTORE_IN_PLACE.isIn(others.get(region).poolVersion())) {
-            // An earlier release joins a restored table without checking that its own table is still empty.
-            return alone(
-                    region,
-                    Status.CREATION_FAILED,
-                    "The release in " + region + " cannot join a restored table safely: upgrade that region first");
         }
         String obstacle = LocalTableAdvertiser.shared(table).isRelatedTo(there) ? null : obstacle(region, there);
         return new TableReplica(region, obstacle == null ? there.id() : null, false, Status.CREATING, obstacle);

@@ -1,7 +1,6 @@
 package dev.tepui.storage.feature.region.replication;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
 import dev.tepui.storage.model.region.VersionTimestamp;
@@ -39,15 +38,12 @@ import org.slf4j.LoggerFactory;
 public final class SharedSettingsSync {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSettingsSync.class);
 
-    /** Marks settings that specify vector indexes. */
-    private static final String VECTORS = "\"VectorIndexes\"";
-
     /** Backoff after a rejected change. */
     private static final long PAUSE_MILLIS = 30_000;
 
     private record Rejection(VersionTimestamp stamp, String message, long untilMillis) {}
 
-    private final Supplier<TableDefinitionJson> definitions;
+    private final TableDefinitionJson definitions;
     private final Supplier<Catalogue> catalogue;
     private final Provisioning provisioning;
     private final Scheduler scheduler;
@@ -57,7 +53,7 @@ public final class SharedSettingsSync {
 
     /** @param definitions parses table definitions from other regions */
     public SharedSettingsSync(
-            Supplier<TableDefinitionJson> definitions,
+            TableDefinitionJson definitions,
             Supplier<Catalogue> catalogue,
             Provisioning provisioning,
             Scheduler scheduler) {
@@ -105,14 +101,15 @@ public final class SharedSettingsSync {
     /** Describes the differences that merging does not resolve; null while either region still has values to take. */
     private String conflict(TableReplicas replicas, String region, SharedTable there) {
         Settings own = replicas.settings();
-        Settings theirs = settings(there, own);
+        if (own.versions() == null || there.settings().versions() == null) {
+return null;
+}
+Settings theirs = settings(there);
         if (theirs == null) {
             return "That region has settings that this region does not support";
         }
-        boolean isSettled = own.versions() == null || there.settings().versions() == null
-                ? own.stamp().equals(theirs.stamp())
-                : takesNothing(own, theirs, replicas.versioning().region()) && takesNothing(theirs, own, region);
-        List<String> differences = own.wanted().differencesTo(read(there));
+        boolean isSettled =  takesNothing(own, theirs, replicas.versioning().region()) && takesNothing(theirs, own, region);
+        List<String> differences = own.wanted().differencesTo(theirs.wanted());
         return isSettled && !differences.isEmpty()
                 ? "That region has different settings: " + String.join(", ", differences)
                 : null;
@@ -126,15 +123,16 @@ public final class SharedSettingsSync {
     }
 
     /** The settings of another region, each with a version; null if they cannot be read. */
-    private Settings settings(SharedTable there, Settings own) {
+    private Settings settings(SharedTable there) {
         RegionHandshake.Settings announced = there.settings();
-        SharedSettings wanted = read(there);
-        if (wanted == null) {
+        try {
+            TableDefinition reported = definitions.read(announced.definition().getBytes(StandardCharsets.UTF_8));
+            TableDefinition wanted = reported.ofExisting().withVectorIndexes(reported.options().vectorIndexes());
+            return new Settings(announced.stamp(), SharedSettings.of(wanted), announced.versions(), null);
+        } catch (ApiError rejected) {
+            LOG.debug("rejected the table settings of another region table={} reason={}", there.name(), rejected.getMessage());
             return null;
         }
-        return announced.versions() == null
-                ? new Settings(announced.stamp(), wanted.orVectorsOf(own.wanted())).versioned()
-                : new Settings(announced.stamp(), wanted, announced.versions(), null);
     }
 
     private static SharedTable joined(TableReplica replica, Map<String, RemoteReplicaView> others) {
@@ -143,38 +141,16 @@ public final class SharedSettingsSync {
         return there != null && there.id().equals(replica.tableId()) ? there : null;
     }
 
-    /**
-     * Returns null if the region's settings are unknown to or rejected by this version, or not yet supported by all
-     * members.
-     */
-    private SharedSettings read(SharedTable there) {
-        try {
-            TableDefinition reported =
-                    definitions.get().read(there.settings().definition().getBytes(StandardCharsets.UTF_8));
-            boolean knowsVectors = this.catalogue.get().supports(PoolFeature.VECTOR_INDEXES);
-            return knowsVectors || reported.vectorIndexes().isEmpty()
-                    ? SharedSettings.of(reported.ofExisting()
-                            .withVectorIndexes(knowsVectors ? reported.options().vectorIndexes() : null))
-                    : null;
-        } catch (ApiError rejected) {
-            LOG.debug(
-                    "rejected the table settings of another region table={} reason={}",
-                    there.name(),
-                    rejected.getMessage());
-            return null;
-        }
-    }
-
     /** The table's replication state after merging the settings that the other regions announce. */
     TableReplicas latest(String tableId, TableReplicas replicas, Map<String, RemoteReplicaView> others) {
-        if (replicas.settings() == null || !this.catalogue.get().supports(PoolFeature.VERSIONED_SETTINGS)) {
-            return latestAsAWhole(replicas, others);
+        if (replicas.settings() == null ) {
+return replicas;
         }
         Settings merged = replicas.settings().versioned();
         for (TableReplica replica : replicas.joined()) {
             SharedTable there = joined(replica, others);
             Settings theirs =
-                    there != null && isNews(there.settings(), merged, others) ? settings(there, merged) : null;
+                    there != null && isNews(there.settings(), merged) ? settings(there) : null;
             if (theirs != null) {
                 merged = SettingsMerge.merge(
                         merged, theirs, replicas.versioning().region());
@@ -183,55 +159,10 @@ public final class SharedSettingsSync {
         return replicas.with(merged.withRejection(rejection(tableId, merged)));
     }
 
-    /**
-     * A region of an older release has one version for all settings. It is ignored where it only repeats a region that
-     * announces exact versions, because it would overwrite concurrent changes of other settings.
-     */
-    private static boolean isNews(
-            RegionHandshake.Settings thereOrNull, Settings here, Map<String, RemoteReplicaView> others) {
-        if (thereOrNull == null) {
-            return false;
-        }
-        if (thereOrNull.versions() != null) {
-            return !thereOrNull.versions().equals(here.versions())
-                    || thereOrNull.stamp().isLaterThan(here.stamp());
-        }
-        SharedTable author = others.getOrDefault(thereOrNull.stamp().region(), RemoteReplicaView.UNKNOWN)
-                .table();
-        boolean isEcho =
-                author != null && author.settings() != null && author.settings().versions() != null;
-        return !isEcho && thereOrNull.stamp().isLaterThan(here.stamp());
-    }
-
-    /**
-     * Below pool version 10 the latest settings replace all others. A region that cannot have vector indexes yet does
-     * not specify them, so it leaves those of the other regions unchanged.
-     */
-    private TableReplicas latestAsAWhole(TableReplicas replicas, Map<String, RemoteReplicaView> others) {
-        TableReplicas latest = replicas;
-        for (TableReplica replica : replicas.joined()) {
-            SharedTable there = joined(replica, others);
-            if (latest.settings() != null
-                    && there != null
-                    && there.settings() != null
-                    && specifiesMore(there.settings(), latest.settings())) {
-                SharedSettings wanted = read(there);
-                latest = wanted == null
-                        ? latest
-                        : latest.with(new Settings(
-                                there.settings().stamp(),
-                                wanted.orVectorsOf(latest.settings().wanted())));
-            }
-        }
-        return latest;
-    }
-
-    private static boolean specifiesMore(RegionHandshake.Settings there, Settings here) {
-        return there.stamp().isLaterThan(here.stamp())
-                || there.stamp().equals(here.stamp())
-                        && !there.stamp().equals(VersionTimestamp.FIRST)
-                        && !here.wanted().specifiesVectors()
-                        && there.definition().contains(VECTORS);
+    /** A region that has just begun to replicate announces the versions of its settings after its next round. */
+    private static boolean isNews(RegionHandshake.Settings thereOrNull, Settings here) {
+        return thereOrNull != null && thereOrNull.versions() != null
+                && (!thereOrNull.versions().equals(here.versions()) || thereOrNull.stamp().isLaterThan(here.stamp()));
     }
 
     /** Takes one step towards the latest settings. Never fails. */

@@ -50,7 +50,7 @@ record TableVersionScanner(Groups groups, Table table) {
     record Page(int group, List<ReadReply.StampedPlace> places, Bytes next) {}
 
     /** Returns the page at a cursor; null requests the first page. */
-    CompletionStage<Page> from(Bytes beginOrNull, boolean withDigests) {
+    CompletionStage<Page> from(Bytes beginOrNull) {
         int count = groups.count();
         BinaryReader begin =
                 new BinaryReader(beginOrNull == null ? cursor(count, 0, START).array() : beginOrNull.array());
@@ -59,9 +59,7 @@ record TableVersionScanner(Groups groups, Table table) {
         }
         int group = Math.toIntExact(begin.getVarint());
         Bytes after = new Bytes(begin.getBytes());
-        Read read = withDigests
-                ? new Read.GetPlacesWithDigests(table.number(), after, PAGE_PLACES, PAGE_BYTES)
-                : new Read.GetPlaces(table.number(), after, PAGE_PLACES);
+        Read read = new Read.GetPlacesWithDigests(table.number(), after, PAGE_PLACES, PAGE_BYTES);
         // A strong read, because versions missing from a stale replica would count as compared.
         return groups.read(group, read, true).thenApply(reply -> {
             if (!(reply instanceof ReadReply.PlacesAre are) || groups.count() != count) {
@@ -126,10 +124,7 @@ record TableVersionScanner(Groups groups, Table table) {
                         Collectors.mapping(KeyCodec.Key::position, Collectors.toList())));
         Map<Bytes, ReadReply.StampedPlace> present = new ConcurrentHashMap<>();
         CompletableFuture<?>[] reads = byGroup.entrySet().stream()
-                .map(part -> (find.withContent()
-                                ? readDigests(part.getKey(), part.getValue(), present)
-                                : readStamps(part.getKey(), part.getValue(), present))
-                        .toCompletableFuture())
+                .map(part -> readDigests(part.getKey(), part.getValue(), present).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         return CompletableFuture.allOf(reads).thenApply(read -> {
             List<Integer> missing = new ArrayList<>();
@@ -139,8 +134,7 @@ record TableVersionScanner(Groups groups, Table table) {
                 ReadReply.StampedPlace own = present.get(keys.get(at).position());
                 if (item.isMissingAt(own == null ? null : own.stamp())) {
                     missing.add(at);
-                } else if (find.withContent()
-                        && own != null
+                } else if ( own != null
                         && own.stamp().equals(item.stamp())
                         && own.digest() != item.digest()) {
                     conflicts.add(new AntiEntropyQuery.Conflict(at, own.digest()));
@@ -148,21 +142,6 @@ record TableVersionScanner(Groups groups, Table table) {
             }
             return new AntiEntropyQuery.Missing(missing, conflicts);
         });
-    }
-
-    private CompletionStage<Void> readStamps(int group, List<Bytes> places, Map<Bytes, ReadReply.StampedPlace> found) {
-        return groups.read(group, new Read.GetStamps(table.number(), places), true)
-                .thenAccept(reply -> {
-                    if (!(reply instanceof ReadReply.StampsAre are)) {
-                        throw splitFailure();
-                    }
-                    for (int at = 0; at < places.size(); at++) {
-                        VersionTimestamp stamp = are.stamps().get(at);
-                        if (stamp != null) {
-                            found.put(places.get(at), new ReadReply.StampedPlace(places.get(at), stamp, 0));
-                        }
-                    }
-                });
     }
 
     private CompletionStage<Void> readDigests(int group, List<Bytes> places, Map<Bytes, ReadReply.StampedPlace> found) {

@@ -13,10 +13,6 @@ public interface Poster {
      * @param body at most the first {@link Post#responseBytesMax} bytes
      */
     record Response(int status, String retryAfter, String functionError, Bytes body) {
-        /** A response whose body was not requested. */
-        public Response(int status, String retryAfter) {
-            this(status, retryAfter, null, new Bytes(new byte[0]));
-        }
     }
 
     /** Sends a request. Completes exceptionally on a timeout, although the request may have arrived. */

@@ -56,10 +56,6 @@ public final class SinkConsumers {
                 .toList();
     }
 
-    public SinkObserver observer() {
-        return parts.observer();
-    }
-
     /** Each call needs one {@link #release}. */
     OpenSink open(SinkConsumer consumer, Table table, TableSink sink) {
         return open.compute(

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.sink.lambda;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Claim;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Claimed;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Presence;
@@ -12,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -142,10 +142,9 @@ final class FunctionInstances {
      */
     CompletionStage<Void> report(Result result) {
         removeBusy(result.requestId());
-        return CompletableFuture.allOf(link.members().stream()
+        return Stages.all(link.members().stream()
                 .filter(member -> RequestIds.mayBeFrom(member, result.requestId()))
-                .map(member -> link.send(member, result).toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+                .map(member -> link.send(member, result)));
     }
 
     /** Reports the functions that still have instances here. Call it every {@link #PRESENCE_MILLIS}. */

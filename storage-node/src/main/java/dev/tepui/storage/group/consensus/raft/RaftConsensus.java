@@ -171,7 +171,6 @@ public final class RaftConsensus implements Consensus {
         heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
         recovery = new RaftRecovery(
                 settings,
-                pool.version(),
                 store,
                 handshakeVerifier,
                 messenger,

@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
@@ -98,8 +97,6 @@ final class RaftPort implements AutoCloseable {
                                 JRaftStateMachine::ledTerm),
                         new TimeoutNowRequestProcessor(raft),
                         new ReadIndexRequestProcessor(raft),
-                        // Only members of earlier releases send pings.
-                        new PingRequestProcessor(raft),
                         new InstallSnapshotRequestProcessor(snapshots),
                         new GetFileRequestProcessor(files))
                 .forEach(processor -> processors.put(processor.interest(), handshakeVerifier.guard(processor)));

@@ -18,8 +18,6 @@ import dev.tepui.storage.group.consensus.raft.snapshot.SnapshotDirectory;
 import dev.tepui.storage.group.consensus.raft.transport.HandshakeVerifier;
 import dev.tepui.storage.group.consensus.raft.transport.RaftMessenger;
 import dev.tepui.storage.group.store.Damage;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +30,6 @@ import java.util.function.LongSupplier;
 /** {@link QuorumRecovery} on SOFAJRaft. */
 final class RaftRecovery implements QuorumRecovery {
     private final RaftSettings settings;
-    private final PoolVersion version;
     private final LogStore store;
     private final HandshakeVerifier handshakeVerifier;
     private final RaftMessenger messenger;
@@ -48,7 +45,6 @@ final class RaftRecovery implements QuorumRecovery {
      */
     RaftRecovery(
             RaftSettings settings,
-            PoolVersion version,
             LogStore store,
             HandshakeVerifier handshakeVerifier,
             RaftMessenger messenger,
@@ -56,7 +52,6 @@ final class RaftRecovery implements QuorumRecovery {
             IntFunction<BootstrappedLog> emptiedLog,
             LongSupplier wallMillis) {
         this.settings = settings;
-        this.version = version;
         this.store = store;
         this.handshakeVerifier = handshakeVerifier;
         this.messenger = messenger;
@@ -83,9 +78,7 @@ final class RaftRecovery implements QuorumRecovery {
         for (RaftReplica replica : running) {
             detectors.computeIfAbsent(replica, this::newDetector).check(wallMillis.getAsLong());
         }
-        if (version.supports(PoolFeature.FORCED_RECOVERY)) {
-            marks.save();
-        }
+        marks.save();
     }
 
     private StallDetector newDetector(RaftReplica replica) {

@@ -51,17 +51,6 @@ public record VersionReads(Shard shard, KeyCodec.Range hashes, ItemLocks locks) 
         return new ReadReply.VersionsAre(versions, locked);
     }
 
-    public ReadReply stamps(Read.GetStamps wanted, ReadView view) {
-        TableStatistics statistics = TableStatistics.of(view, shard.group(), wanted.table());
-        if (statistics.dropped()) {
-            return new ReadReply.NoSuchTable();
-        }
-        VersionTimestamps stamps = new VersionTimestamps(statistics.stamping());
-        return new ReadReply.StampsAre(wanted.places().stream()
-                .map(place -> stamps.of(view::get, ItemKey.at(wanted.table(), place)))
-                .toList());
-    }
-
     public ReadReply digests(Read.GetDigests wanted, ReadView view) {
         TableStatistics statistics = TableStatistics.of(view, shard.group(), wanted.table());
         if (statistics.dropped()) {

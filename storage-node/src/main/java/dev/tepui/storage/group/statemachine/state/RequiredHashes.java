@@ -45,9 +45,7 @@ public final class RequiredHashes {
             case Read.GetUnchanged(var keys, var sinceIndex) -> keys.stream().mapToInt(ItemKey::hash);
             case Read.TryTransaction(var transaction, var actions) -> ofActions(actions);
             case Read.GetVersions(var table, var places, var maxBytes) -> ofPlaces(places);
-            case Read.GetStamps(var table, var places) -> ofPlaces(places);
             case Read.GetDigests(var table, var places) -> ofPlaces(places);
-            case Read.GetToken(var token) -> IntStream.of(token.hash());
             case Read.TryToken(var token, var coordinator) -> IntStream.of(token.hash());
             default -> IntStream.empty();
         };

@@ -1,5 +1,7 @@
 package dev.tepui.storage.group.store.rocksdb;
 
+import java.util.Collections;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.PoolKeyException;
 import dev.tepui.storage.group.store.Compactions;
@@ -26,7 +28,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -71,7 +72,7 @@ final class FileImports {
     /** @param copyKey null if the received values are plain */
     private record Rewriting(DataKey copyKey, Pacer pacer) {}
 
-    private final Set<Version> verified = ConcurrentHashMap.newKeySet();
+    private final Set<Version> verified = Collections.newSetFromMap(Caffeine.newBuilder().maximumSize(VERIFIED_MAX).executor(Runnable::run).<Version, Boolean>build().asMap());
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final StoredValues values;
@@ -98,9 +99,6 @@ final class FileImports {
 
     /** Lets {@link #verify} skip a file if it is intact. Otherwise that reads it again, and reports why it is not. */
     void verifyEarly(Path file) {
-        if (verified.size() > VERIFIED_MAX) {
-            verified.clear();
-        }
         try {
             Version version = Version.of(file);
             RocksFiles.verifyTable(file, false);

@@ -83,13 +83,12 @@ final class ValueEncryptionMigration implements EncryptedFiles {
 
     @Override
     public boolean encryptMore(int bytes) {
-        if (!ring.isActive() || source.integrity().hasDamagedFiles()) {
+        if ( source.integrity().hasDamagedFiles()) {
             return true;
         }
-        // The exclusive lock ensures that writes which began before encryption became active have finished.
-        if (family < 0 && !source.values().tryRunExclusively(this::load)) {
-            return true;
-        }
+        if (family < 0) {
+load();
+}
         long began = System.nanoTime();
         long left = bytes;
         while (left > 0 && family < families.size() && System.nanoTime() - began < CALL_NANOS) {

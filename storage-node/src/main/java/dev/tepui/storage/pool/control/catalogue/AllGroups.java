@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.control.catalogue;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
@@ -37,9 +38,8 @@ public record AllGroups(Groups groups, GroupLayout layout) {
 
     /** Completes when each of them has a leader with quorum; fails otherwise. */
     public CompletionStage<Void> probe() {
-        return CompletableFuture.allOf(IntStream.range(0, layout.count())
-                .mapToObj(group -> groups.read(group, new Read.GetTime(0), true).toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
+        return Stages.all(IntStream.range(0, layout.count())
+                .mapToObj(group -> groups.read(group, new Read.GetTime(0), true)));
     }
 
     /** Completes with the latest of their group times, read consistently. */

@@ -36,12 +36,7 @@ public record Backups(
 
     /** Returns a human-readable reason why backup and restore are unavailable, or null if they are available. */
     public String unavailableReason() {
-        if (!hasObjectStore) {
-            return "Backups need an object store: set spec.objectStore of the StoragePool";
-        }
-        return poolVersion.supports(PoolFeature.BACKUPS)
-                ? null
-                : PoolFeature.BACKUPS.rejection() + ". Please retry later";
+        return hasObjectStore ? null : "Backups need an object store: set spec.objectStore of the StoragePool";
     }
 
     /**
@@ -68,7 +63,7 @@ public record Backups(
                 : new BackupBarrier(groups, poolTime).place(backup, catalogue);
     }
 
-    /** Returns the command that aborts a backup in progress. Older pools cannot record a failure, and remove it. */
+    /** Returns the command that aborts a backup in progress. The previous release cannot record a failure, and removes it. */
     public static Command abortion(Backup backup, String reason, Catalogue catalogue) {
         return catalogue.supports(PoolFeature.BACKUP_UNDO_LOGS)
                 ? new Command.FailBackup(backup.id(), reason)
@@ -94,10 +89,6 @@ public record Backups(
 
     /** Deletes a backup. Completes with {@code Reply.BackupIs} of its last state, or with {@code Reply.Rejected}. */
     public CompletionStage<Reply> remove(String id, Attempt attemptOrNull) {
-        if (!poolVersion.supports(PoolFeature.BACKUPS)) {
-            return CompletableFuture.completedFuture(
-                    new Reply.Rejected(Reply.Rejected.Kind.BACKUP_NOT_FOUND, "Backup not found: " + id));
-        }
         return groups.write(Replica.CATALOGUE, new Command.RemoveBackup(id), attemptOrNull);
     }
 }

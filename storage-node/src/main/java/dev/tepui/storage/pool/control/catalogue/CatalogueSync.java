@@ -1,12 +1,12 @@
 package dev.tepui.storage.pool.control.catalogue;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -26,14 +26,12 @@ public record CatalogueSync(Tables tables, Supplier<List<Member>> members, Membe
                 () -> tables.latest().thenApply(catalogue -> new byte[0]), MessageKind.CATALOGUE_SYNC);
     }
 
-    /** Never fails: a member that is unreachable or runs an earlier release gets the change through Raft alone. */
+    /** Never fails: a member that is unreachable gets the change through Raft alone. */
     public CompletionStage<Void> awaitOthers() {
-        return CompletableFuture.allOf(members.get().stream()
+        return Stages.all(members.get().stream()
                         .filter(member -> !member.address().equals(self.address()))
                         .map(member -> messenger
-                                .send(member.address(), MessageKind.CATALOGUE_SYNC.withoutBody(), TIMEOUT)
-                                .toCompletableFuture())
-                        .toArray(CompletableFuture[]::new))
+                                .send(member.address(), MessageKind.CATALOGUE_SYNC.withoutBody(), TIMEOUT)))
                 .exceptionally(unreachable -> null);
     }
 }

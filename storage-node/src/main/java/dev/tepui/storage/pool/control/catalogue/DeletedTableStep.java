@@ -47,6 +47,6 @@ public record DeletedTableStep(
     public CompletionStage<Boolean> take(Table table) {
         return table.generation().phase() == Generation.Phase.ENDED
                 ? new DeletionReports(new AllGroups(groups), table).advance(Command.DeletionAction.DISCARD, 0)
-                : finalBackups.keep(table, catalogue.get().poolVersion());
+                : finalBackups.keep(table);
     }
 }

@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.control.catalogue;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.concurrent.CompletionStage;
 
@@ -11,10 +10,6 @@ import java.util.concurrent.CompletionStage;
  * the catalogue's log, so it needs no clock and survives restarts and failovers.
  */
 public record FencingTokens(Tables tables, Groups groups) {
-    /** Whether all members understand fences. */
-    public boolean areAvailable() {
-        return tables.current().supports(PoolFeature.FENCES);
-    }
 
     /** A token that is higher than every token issued before this call. Fails as {@link Groups} does. */
     public CompletionStage<Long> next() {

@@ -61,7 +61,7 @@ public final class FinalBackupStep {
      * Records the backup once the archive is complete up to the end time. Completes with whether it has been recorded.
      * Idempotent.
      */
-    CompletionStage<Boolean> keep(Table table, int poolVersion) {
+    CompletionStage<Boolean> keep(Table table) {
         OptionalLong now = poolTime.estimateMillis();
         if (now.isEmpty()) {
             return CompletableFuture.completedFuture(false);
@@ -77,7 +77,7 @@ public final class FinalBackupStep {
                             table,
                             Backup.ofEndedArchive(
                                             table, times.archive(pool.get(), table), moment, times.window(), moment)
-                                    .storableIn(poolVersion))
+                                    )
                     : CompletableFuture.completedFuture(false);
         });
     }

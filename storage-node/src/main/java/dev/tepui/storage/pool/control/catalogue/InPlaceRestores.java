@@ -7,7 +7,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.placement.Groups;
@@ -53,9 +52,6 @@ record InPlaceRestores(
 
     private static Reply rejection(Catalogue catalogue, String name, String tableId, RestoreSource source) {
         Table table = catalogue.get(name);
-        if (!catalogue.supports(PoolFeature.RESTORE_IN_PLACE)) {
-            return new Reply.Rejected(Kind.RESOURCE_IN_USE, PoolFeature.RESTORE_IN_PLACE.rejection());
-        }
         if (source.importArn() != null) {
             return new Reply.Rejected(Kind.VALIDATION, "A table cannot be restored in place from an import");
         }

@@ -71,9 +71,8 @@ public record ReplacedTableReleaseStep(
     }
 
     private CompletionStage<Boolean> keepBackup(Table table) {
-        Catalogue now = catalogue.get();
-        return now.systemBackupOf(table.id()) == null
-                ? lastMoments.keep(table, now.poolVersion())
+        return catalogue.get().systemBackupOf(table.id()) == null
+                ? lastMoments.keep(table)
                 : CompletableFuture.completedFuture(true);
     }
 

@@ -10,7 +10,6 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
@@ -255,7 +254,7 @@ public final class ReplicatedTables implements Tables {
                         .thenCompose(rejection -> rejection == null
                                 ? rejectionOfItems(present)
                                 : CompletableFuture.completedFuture(rejection)),
-                scaling == null || !current().supports(PoolFeature.TABLE_AUTOSCALING)
+                scaling == null
                         ? declaration
                         : new Command.DeclareScaledTable(declaration, targets(declaration)));
     }
@@ -266,7 +265,7 @@ public final class ReplicatedTables implements Tables {
                 && migration.spec() != null
                 && presentOrNull != null
                 && presentOrNull.migration() == null;
-        if (!begins || !current().supports(PoolFeature.MIGRATION)) {
+        if (!begins) {
             return CompletableFuture.completedFuture(null);
         }
         return new AllGroups(groups)
@@ -293,20 +292,17 @@ public final class ReplicatedTables implements Tables {
                 ? definition
                 : WarmThroughputFloor.keep(present.definition(), definition);
         return new Command.DeclareTable(
-                UpgradeGate.readable(wanted, current().poolVersion()).withReplicas(otherRegions(definition)),
+                wanted.withReplicas(otherRegions(definition)),
                 sinks,
                 resource,
                 id,
                 identity.poolTime().agreedMillis(),
-                UpgradeGate.readable(migration, present, current().poolVersion()));
+                migration);
     }
 
-    /**
-     * Returns the regions of a definition except this one, since all regions use the same manifest. Null until all
-     * members support global tables.
-     */
+    /** Returns the regions of a definition except this one, since all regions use the same manifest; null if unspecified. */
     private List<String> otherRegions(TableDefinition definition) {
-        return definition.options().replicas() == null || !current().supports(PoolFeature.GLOBAL_TABLES)
+        return definition.options().replicas() == null 
                 ? null
                 : definition.replicas().stream()
                         .filter(region -> !region.equals(identity.region()))
@@ -343,18 +339,10 @@ public final class ReplicatedTables implements Tables {
                 found -> found == null ? write(command) : CompletableFuture.completedFuture(found));
     }
 
-    /**
-     * Rejects commands that a member with an older version cannot decode, because that member would stop at the entry.
-     */
     private CompletionStage<Reply> write(CatalogueCommand command) {
-        Reply.Rejected rejection = UpgradeGate.rejection(command, current().poolVersion());
-        if (rejection != null) {
-            return CompletableFuture.completedFuture(rejection);
-        }
-        boolean isPinned = pinned != null && current().supports(PoolFeature.FENCES);
         return groups.write(
                 Replica.CATALOGUE,
-                isPinned ? new Command.IfTableIs(pinned.name(), pinned.id(), command) : command,
+                pinned != null ? new Command.IfTableIs(pinned.name(), pinned.id(), command) : command,
                 attempt);
     }
 
@@ -375,10 +363,7 @@ public final class ReplicatedTables implements Tables {
 
     @Override
     public CompletionStage<Reply> setQuotas(Quotas quotas) {
-        return current().supports(PoolFeature.QUOTAS)
-                ? write(new Command.SetQuotas(quotas))
-                : CompletableFuture.completedFuture(
-                        new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, PoolFeature.QUOTAS.rejection()));
+        return write(new Command.SetQuotas(quotas));
     }
 
     @Override

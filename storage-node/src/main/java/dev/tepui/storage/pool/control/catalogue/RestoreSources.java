@@ -8,7 +8,6 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.identity.ResourceArns;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.control.catalogue.RecoveryHistory.Incarnation;
@@ -50,7 +49,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
             Backup backup = backup(source.backupArn(), catalogue);
             return backup == null
                     ? rejected(Kind.BACKUP_NOT_FOUND, "Backup not found: " + source.backupArn())
-                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis(), catalogue), beginRestore);
+                    : beginIfKeyMatches(backup.table(), of(backup, backup.atMillis()), beginRestore);
         }
         if (source.importArn() != null) {
             Job job = catalogue.jobs().get(after(IMPORT, source.importArn()));
@@ -132,7 +131,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         }
         long moment = atMillis == 0 ? newest.times().latestMillis() : wholeSecond(atMillis);
         return history.at(moment)
-                .map(source -> beginIfKeyMatches(source.table(), of(source, moment, catalogue), begin))
+                .map(source -> beginIfKeyMatches(source.table(), of(source, moment), begin))
                 .orElseGet(() -> rejectTime(history, moment));
     }
 
@@ -174,33 +173,28 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
         return at < 0 ? "" : arn.substring(at + mark.length());
     }
 
-    private Job.Restore of(Backup backup, long atMillis, Catalogue catalogue) {
+    private Job.Restore of(Backup backup, long atMillis) {
         return new Job.Restore(
                 0,
                 backup.archive(),
                 atMillis,
                 tableArn(backup.table().name()),
                 backup.id(),
-                inheritedSeed(backup.table(), catalogue));
+                backup.table().hashSeed());
     }
 
-    private Job.Restore of(Incarnation source, long atMillis, Catalogue catalogue) {
+    private Job.Restore of(Incarnation source, long atMillis) {
         if (source.backup() != null) {
-            return of(source.backup(), atMillis, catalogue);
+            return of(source.backup(), atMillis);
         }
         Archive archive = source.times().archive(identity.pool().get(), source.table());
         return new Job.Restore(
                 0,
-                archive.storableIn(catalogue.poolVersion()),
+                archive,
                 atMillis,
                 tableArn(source.table().name()),
                 null,
-                inheritedSeed(source.table(), catalogue));
-    }
-
-    /** Returns 0, which gives the new table its own seed, until all members can read an inherited one. */
-    private static int inheritedSeed(Table source, Catalogue catalogue) {
-        return PoolFeature.INHERITED_HASH_SEEDS.isIn(catalogue.poolVersion()) ? source.hashSeed() : 0;
+                source.table().hashSeed());
     }
 
     private String tableArn(String name) {

@@ -73,7 +73,7 @@ public record TableRemovalStep(Groups groups, Supplier<Catalogue> catalogue, Fin
         // resume without asking.
         boolean isKept = backups.stream().anyMatch(backup -> backup.type() == Backup.Type.SYSTEM);
         return backedUp && hadAllItems && !isKept && table.continuousBackups().enabled()
-                ? finalBackups.keep(table, catalogue.get().poolVersion())
+                ? finalBackups.keep(table)
                 : CompletableFuture.completedFuture(backedUp);
     }
 

@@ -84,7 +84,7 @@ public interface Tables {
 
     /**
      * Returns a view whose declaration also sets the table's autoscaling targets; see
-     * {@code command.Command.DeclareScaledTable}. Nothing is scaled until the pool version supports that. Valid for one
+     * {@code command.Command.DeclareScaledTable}.  Valid for one
      * declaration.
      *
      * @param wanted all autoscaling targets of the table; null if unspecified

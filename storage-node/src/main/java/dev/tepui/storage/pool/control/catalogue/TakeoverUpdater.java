@@ -5,7 +5,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,12 +17,9 @@ import java.util.function.UnaryOperator;
  * @param latest the catalogue with every change that was acknowledged before the call
  */
 public record TakeoverUpdater(Groups groups, Supplier<CompletionStage<Catalogue>> latest) {
-    /** Applies a pure change, and retries after a concurrent one. Fails as unavailable before pool version 10. */
+    /** Applies a pure change, and retries after a concurrent one. */
     public CompletionStage<Void> update(UnaryOperator<Takeover> change) {
         return latest.get().thenCompose(catalogue -> {
-            if (!catalogue.supports(PoolFeature.DISASTER_RECOVERY)) {
-                throw new Groups.UnavailableException(PoolFeature.DISASTER_RECOVERY.rejection());
-            }
             Takeover before = Takeover.of(catalogue);
             Takeover after = change.apply(before.following(catalogue)).following(catalogue);
             if (before.revision() > 0 && after.equals(before)) {

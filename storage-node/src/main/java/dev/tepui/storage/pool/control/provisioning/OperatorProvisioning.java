@@ -7,7 +7,6 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Fence;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.scaling.ScaledUnits;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
@@ -290,7 +289,7 @@ public final class OperatorProvisioning implements Provisioning {
         if (fence != null) {
             headers.add("Tepui-Fence", fence.text());
         }
-        if (tableOrNull != null && tables.current().supports(PoolFeature.FENCES)) {
+        if (tableOrNull != null ) {
             headers.add("Tepui-Table-Id", tableOrNull.id());
         }
         return headers;

@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.integrity.poison;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -136,9 +137,8 @@ public final class PoisonEntries implements Worker {
     private CompletionStage<Void> poll() {
         Collection<PoisonEntry> entries = replicas.entries().values();
         polled.values().removeIf(stop -> !entries.contains(stop.entry()));
-        return CompletableFuture.allOf(entries.stream()
-                .map(entry -> CompletableFuture.runAsync(() -> resolve(entry), poller))
-                .toArray(CompletableFuture[]::new));
+        return Stages.all(entries.stream()
+                .map(entry -> CompletableFuture.runAsync(() -> resolve(entry), poller)));
     }
 
     private void resolve(PoisonEntry entry) {

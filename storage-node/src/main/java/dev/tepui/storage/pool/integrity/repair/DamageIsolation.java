@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.integrity.repair;
 
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -96,11 +97,10 @@ final class DamageIsolation {
                         .collect(Collectors.toSet());
             }
             redirectReads();
-            return CompletableFuture.allOf(consensus.replicas().stream()
+            return Stages.all(consensus.replicas().stream()
                     .filter(Replica::isLeader)
                     .map(replica -> transfer(
-                            replica, health.betterLeaders(replica.status(), damaged.contains(replica.group()))))
-                    .toArray(CompletableFuture[]::new));
+                            replica, health.betterLeaders(replica.status(), damaged.contains(replica.group())))));
         });
     }
 

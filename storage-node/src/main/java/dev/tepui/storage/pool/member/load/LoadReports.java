@@ -6,7 +6,6 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.member.load.LoadMessage.PoolLoad;
 import dev.tepui.storage.pool.member.load.LoadMessage.Report;
 import dev.tepui.storage.pool.member.message.MessageDispatcher;
@@ -138,8 +137,7 @@ public final class LoadReports {
         long now = scheduler.nowMillis();
         Long shifted = shiftedAtMillis.get(group);
         boolean isPropagating = shifted != null && now - shifted < PROPAGATION_MILLIS;
-        boolean isDisputed = group != Replica.CATALOGUE && !placements.supports(PoolFeature.LEADERS_TOGETHER);
-        return isPropagating || isDisputed
+        return isPropagating
                 ? Optional.empty()
                 : Optional.of(agreed().shifts().leader(placement, group));
     }
@@ -177,7 +175,7 @@ public final class LoadReports {
             measuredAtMillis = now;
             reported = false;
         }
-        if (!reported && placements.supports(PoolFeature.LOAD_REPORTS)) {
+        if (!reported ) {
             report();
         }
     }

@@ -7,7 +7,6 @@ import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.task.PeriodicTask;
@@ -204,9 +203,6 @@ public final class ForcedRecovery {
         if (!stalled.containsAll(own)) {
             throw new RejectedException("the plan requires stalled replicas of the groups " + own
                     + " on this member, but the stalled ones are " + stalled);
-        }
-        if (own.contains(Replica.CATALOGUE) && !states.catalogue().supports(PoolFeature.FORCED_RECOVERY)) {
-            throw new RejectedException("forced recovery requires pool version " + PoolFeature.FORCED_RECOVERY.since());
         }
     }
 

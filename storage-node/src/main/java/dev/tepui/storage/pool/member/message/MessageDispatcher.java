@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * Passes each request from another member to the handler that is registered for its {@link MessageKind}. A request
- * without a handler fails at the sender, as it does on a member of an older release. Thread-safe.
+ * without a handler fails at the sender. Thread-safe.
  */
 public final class MessageDispatcher implements Messenger.Handler {
     private final Map<MessageKind, Messenger.Handler> handlers = new ConcurrentHashMap<>();

@@ -4,20 +4,18 @@ import dev.tepui.storage.model.code.CodeTable;
 
 /**
  * The first byte of a request between members; docs/formats.md describes the rest. A released code and its layout never
- * change. Keep the constants sorted by code.
+ * change, and no code is reused. Keep the constants sorted by code.
  */
 public enum MessageKind {
-    /** Forwards a write to the leader of a group. */
-    WRITE(1),
     /** Forwards a strongly consistent read to the leader of a group. */
     READ_CONSISTENT(2),
     /** Forwards an eventually consistent read to any replica. */
     READ_EVENTUAL(3),
     /** Asks the leader of a group for a read index. */
     BARRIER(4),
-    /** As {@link #WRITE}; the response includes the log index. From pool version 2. */
+    /** Forwards a write to the leader of a group. The response includes the log index. */
     WRITE_INDEXED(5),
-    /** As {@link #READ_EVENTUAL}; a replica that may be stale rejects it. From pool version 2. */
+    /** As {@link #READ_EVENTUAL}; a replica that may be stale rejects it. */
     READ_FRESH(6),
     /** Asks the leader of a group for the keys written since an index. A cache works without a response. */
     WRITTEN_KEYS(7),
@@ -35,33 +33,33 @@ public enum MessageKind {
     SHORTAGES(33),
     /** Asks a member for the newest pool version that it supports. */
     NEWEST_VERSION(34),
-    /** Reports consumed capacity to the catalogue's leader. From pool version 4. */
+    /** Reports consumed capacity to the catalogue's leader. */
     CAPACITY_USAGE(35),
-    /** Reports the load of a member's groups to the catalogue's leader. From pool version 4. */
+    /** Reports the load of a member's groups to the catalogue's leader. */
     LOAD_REPORT(36),
     /** Asks a member whether it has encryption keys. */
     HAS_KEYS(37),
     /** Asks a member for its cached authorization decisions. */
     PERMISSIONS(38),
-    /** Reports permissions that the operator has just denied. From pool version 9. */
+    /** Reports permissions that the operator has just denied. */
     REVOCATION(39),
     /** Asks a member to respond when it has the latest catalogue. The sender proceeds without a response. */
     CATALOGUE_SYNC(40),
-    /** Asks a member how far it is with its shutdown. From pool version 10. */
+    /** Asks a member how far it is with its shutdown. */
     SHUTDOWN_POLL(64),
-    /** Asks a voter for the digest of a range. From pool version 14. */
+    /** Asks a voter for the digest of a range. */
     RANGE_DIGEST(70),
-    /** Reports to a voter that its replica differs from the majority. From pool version 14. */
+    /** Reports to a voter that its replica differs from the majority. */
     DIVERGENCE(71),
-    /** Asks a member for the traffic of the hottest keys of a table or index. From pool version 11. */
+    /** Asks a member for the traffic of the hottest keys of a table or index. */
     KEY_TRAFFIC(75),
-    /** Reports the functions whose instances are connected to the sender. From pool version 12. */
+    /** Reports the functions whose instances are connected to the sender. */
     FUNCTION_PRESENCE(80),
-    /** Reports that the sender has a batch for a function. From pool version 12. */
+    /** Reports that the sender has a batch for a function. */
     FUNCTION_WAKE(81),
-    /** Requests a batch for an idle instance of a function. From pool version 12. */
+    /** Requests a batch for an idle instance of a function. */
     FUNCTION_CLAIM(82),
-    /** Reports the result of an invocation to the member that waits for it. From pool version 12. */
+    /** Reports the result of an invocation to the member that waits for it. */
     FUNCTION_RESULT(83),
     /** Asks a member whether it has applied a poison entry. */
     ENTRY_STATE(90),

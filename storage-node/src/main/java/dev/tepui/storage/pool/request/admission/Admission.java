@@ -80,11 +80,6 @@ public final class Admission {
     private volatile boolean hasLightTables;
     private long rejected;
 
-    /** Creates the admission of a member whose CPU load is unknown, so that no {@link Pace} applies. */
-    public Admission(Timing timing, int cpus) {
-        this(timing, cpus, () -> -1, table -> Account.OWNER);
-    }
-
     /** Creates the admission of a member. {@code cpuLoad} returns the busy share of its CPUs since the last call. */
     public Admission(Timing timing, int cpus, DoubleSupplier cpuLoad, IntFunction<Account> accounts) {
         this.accounts = accounts;

@@ -3,8 +3,6 @@ package dev.tepui.storage.pool.request.capacity;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Messenger.NotSentException;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
@@ -27,37 +25,36 @@ import java.util.function.Supplier;
 public final class CapacityCoordinatorClient implements Consumption {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /**
-     * The dependencies of the client.
-     *
-     * @param leader the address of the catalogue leader; null while there is none
-     * @param term the Raft term in which this node leads the catalogue; 0 if it does not lead
-     * @param catalogue the catalogue as known to this node
-     */
-    public record Parts(
-            Supplier<String> leader,
-            LongSupplier term,
-            Messenger messenger,
-            Scheduler scheduler,
-            PoolVersion poolVersion,
-            Supplier<Catalogue> catalogue) {}
-
-    private final Parts parts;
+    private final Supplier<String> leader;
+private final LongSupplier ledTerm;
+private final Messenger messenger;
+private final Scheduler scheduler;
+private final Supplier<Catalogue> catalogue;
     private long term;
     private CapacityCoordinator coordinator;
 
-    /** Starts no background work. */
-    public CapacityCoordinatorClient(Parts parts) {
-        this.parts = parts;
+    /**
+     * Starts no background work.
+     *
+     * @param leader the address of the catalogue leader; null while there is none
+     * @param ledTerm the Raft term in which this node leads the catalogue; 0 if it does not lead
+     * @param catalogue the catalogue as known to this node
+     */
+    public CapacityCoordinatorClient(Supplier<String> leader, LongSupplier ledTerm, Messenger messenger, Scheduler scheduler, Supplier<Catalogue> catalogue) {
+        this.leader = leader;
+this.ledTerm = ledTerm;
+this.messenger = messenger;
+this.scheduler = scheduler;
+this.catalogue = catalogue;
     }
 
     /** Returns the coordinator of the current term, or null if it is on another node. */
     private synchronized CapacityCoordinator coordinator() {
-        long now = parts.term().getAsLong();
+        long now = ledTerm.getAsLong();
         if (now != term) {
             term = now;
             coordinator =
-                    now == 0 ? null : new CapacityCoordinator(parts.scheduler().nowMillis());
+                    now == 0 ? null : new CapacityCoordinator(scheduler.nowMillis());
         }
         return coordinator;
     }
@@ -67,13 +64,13 @@ public final class CapacityCoordinatorClient implements Consumption {
         CapacityCoordinator here = coordinator();
         if (here != null) {
             return CompletableFuture.completedFuture(
-                    here.respond(question, parts.scheduler().nowMillis()));
+                    here.respond(question, scheduler.nowMillis()));
         }
-        String leader = parts.leader().get();
-        if (leader == null || !parts.poolVersion().supports(PoolFeature.CAPACITY_COORDINATION)) {
+        String address = leader.get();
+if (address == null ) {
             return CompletableFuture.failedFuture(new NotSentException("no capacity coordinator is available"));
         }
-        return parts.messenger().send(leader, question.encode(), TIMEOUT).thenApply(Response::decode);
+        return messenger.send(address, question.encode(), TIMEOUT).thenApply(Response::decode);
     }
 
     /** Registers the handler of other members' capacity reports. */
@@ -87,13 +84,13 @@ public final class CapacityCoordinatorClient implements Consumption {
         return here == null
                 ? CompletableFuture.failedFuture(new NotSentException("this member is not the capacity coordinator"))
                 : CompletableFuture.completedFuture(Response.encode(here.respond(
-                        UsageReport.decode(message), parts.scheduler().nowMillis())));
+                        UsageReport.decode(message), scheduler.nowMillis())));
     }
 
     @Override
     public List<Minute> lastMinutes(ScalableDimension of) {
         CapacityCoordinator here = coordinator();
-        Table table = parts.catalogue().get().get(of.table());
+        Table table = catalogue.get().get(of.table());
         if (here == null || table == null) {
             return List.of();
         }
@@ -107,6 +104,6 @@ public final class CapacityCoordinatorClient implements Consumption {
         }
         return here.lastMinutes(
                 new BudgetId(number, BudgetId.Kind.OWN, of.units()),
-                parts.scheduler().nowMillis());
+                scheduler.nowMillis());
     }
 }

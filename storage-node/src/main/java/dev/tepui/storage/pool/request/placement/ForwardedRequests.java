@@ -8,7 +8,6 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.command.WrittenKeysCodec;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.pool.request.placement.Frame.Status;
@@ -43,7 +42,6 @@ public final class ForwardedRequests {
     public void registerHandlers(MessageDispatcher messages) {
         messages.register(
                 this::handle,
-                MessageKind.WRITE,
                 MessageKind.READ_CONSISTENT,
                 MessageKind.READ_EVENTUAL,
                 MessageKind.BARRIER,
@@ -58,9 +56,6 @@ public final class ForwardedRequests {
             return CompletableFuture.failedFuture(new IllegalArgumentException("the request header is truncated"));
         }
         int group = Frame.group(message);
-        if (!router.poolVersion().supports(PoolFeature.FORWARDED_TIMES)) {
-            return respond(group, message, Timeline.NONE).thenApply(Frame.Response::encode);
-        }
         Timeline time = new Timeline(router.scheduler()::nowNanos);
         return respond(group, message, time).thenApply(response -> {
             long paused = router.scheduler().machine().pausedNanos(time.end() + PAUSE_MARGIN_NANOS);
@@ -73,9 +68,8 @@ public final class ForwardedRequests {
         try {
             byte[] body = Frame.body(message);
             return switch (MessageKind.of(message)) {
-                case WRITE -> write(group, body, time, Replica.Applied::reply);
                 case WRITE_INDEXED ->
-                    write(group, body, time, applied -> Frame.indexed(applied.index(), applied.reply()));
+                    write(group, body, time);
                 case READ_CONSISTENT -> {
                     Read read = ReadCodec.decodeRead(body);
                     yield behindBarrier(
@@ -102,7 +96,7 @@ public final class ForwardedRequests {
     }
 
     private CompletionStage<Frame.Response> write(
-            int group, byte[] request, Timeline time, Function<Replica.Applied, byte[]> response) {
+            int group, byte[] request, Timeline time) {
         Optional<Replica> replica = router.local().replica(group);
         if (replica.isEmpty() || !replica.get().isLeader()) {
             return notLeader(group, replica);
@@ -117,7 +111,7 @@ public final class ForwardedRequests {
                 return Frame.respond(Status.UNKNOWN, "proposal failed: " + FailureText.of(failure));
             }
             return switch (outcome) {
-                case Replica.Applied applied -> Frame.respond(Status.OK, response.apply(applied));
+                case Replica.Applied applied -> Frame.respond(Status.OK, Frame.indexed(applied.index(), applied.reply()));
                 case Replica.Rejected rejected -> Frame.respond(Status.REJECTED, rejected.reason());
                 case Replica.Unknown unknown -> Frame.respond(Status.UNKNOWN, unknown.reason());
             };

@@ -15,14 +15,12 @@ import java.util.Arrays;
  * <pre>
  * request:  kind (1 byte) · group (4) · body: a request, a read, or nothing
  * response: status (1 byte) · body: reply, leader's address, or a reason
- *   REJECTED with the reason "overloaded: " and a cause throttles the request; earlier releases retry it
- * since pool version 2:
- * WRITE_INDEXED  like WRITE; the index of the entry (8) precedes the reply
+ *   REJECTED with the reason "overloaded: " and a cause throttles the request
+ * WRITE_INDEXED  a request; the index of the entry (8) precedes the reply
  * READ_FRESH     like READ_EVENTUAL, with an index (8) before the read; a replica that may lack an acknowledged
  *                write, or an entry applied elsewhere up to that index, responds with NOT_LEADER
  * WRITTEN_KEYS   an index (8); the reply is as in WrittenKeysCodec
- * since pool version 14:
- * response: 0x40 + status (1 byte) · ForwardedTimes (24) · body
+ * response with times: 0x40 + status (1 byte) · ForwardedTimes (24) · body
  * </pre>
  */
 final class Frame {
@@ -50,7 +48,7 @@ final class Frame {
         case UNKNOWN -> 3;
     });
 
-    /** @param times null before pool version 14 */
+    /** @param times null if the member has reported none */
     record Response(Status status, byte[] body, ForwardedTimes times) {
         Response with(ForwardedTimes reported) {
             return new Response(status, body, reported);

@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.request.placement;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import java.time.Duration;
 
@@ -42,7 +41,7 @@ final class FreshnessWait {
      * not have its successor's.
      */
     byte[] request(byte[] read, boolean acceptsStale) {
-        return acceptsStale || !router.poolVersion().supports(PoolFeature.FRESH_READS)
+        return acceptsStale 
                 ? Frame.request(MessageKind.READ_EVENTUAL, group, read)
                 : Frame.request(
                         MessageKind.READ_FRESH,

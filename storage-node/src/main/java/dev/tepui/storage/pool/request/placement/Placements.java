@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.request.placement;
 
+import java.util.concurrent.CompletableFuture;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.function.Supplier;
 
@@ -11,6 +11,10 @@ import java.util.function.Supplier;
  * it has any, they are the configured placement and the first version. May be slightly stale. Thread-safe.
  */
 public final class Placements implements Supplier<Placement> {
+    /** Why a member serves nothing before {@link #supportedVersion}. */
+    public static final String UNSUPPORTED_VERSION = "the pool has not raised its version to " + PoolVersion.PREVIOUS + " yet";
+
+    private final CompletableFuture<Void> supportedVersion = new CompletableFuture<>();
     private volatile Placement current;
     private volatile int poolVersion = PoolVersion.FIRST;
 
@@ -36,10 +40,17 @@ public final class Placements implements Supplier<Placement> {
         if (catalogue.placement() != null) {
             current = catalogue.placement();
         }
+        if (poolVersion >= PoolVersion.PREVIOUS) {
+            supportedVersion.complete(null);
+        }
     }
 
-    /** Whether all members support the feature. */
-    public boolean supports(PoolFeature feature) {
-        return feature.isIn(poolVersion);
+    /**
+     * Completes when the pool has at least the {@linkplain PoolVersion#PREVIOUS previous release's version}, on the
+     * thread that applies the catalogue's log.
+     */
+    public CompletableFuture<Void> supportedVersion() {
+        return supportedVersion;
     }
+
 }

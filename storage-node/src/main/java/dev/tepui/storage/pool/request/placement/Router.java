@@ -13,7 +13,6 @@ import dev.tepui.storage.model.command.WrittenKeysCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.task.PeriodicTask;
@@ -39,7 +38,6 @@ public final class Router implements Groups {
     /**
      * The dependencies of the router.
      *
-     * @param poolVersion determines which messages the other members understand
      * @param random the source of backoff jitter; used under a lock
      */
     public record Parts(
@@ -47,7 +45,6 @@ public final class Router implements Groups {
             Member self,
             LocalReplicas local,
             Messenger messenger,
-            PoolVersion poolVersion,
             Scheduler scheduler,
             Admission admission,
             ReadThreads readers,
@@ -118,7 +115,7 @@ public final class Router implements Groups {
     }
 
     CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull, Timeline time) {
-        Attempt attempt = Attempt.toSend(attemptOrNull, poolVersion());
+        Attempt attempt = Attempt.toSend(attemptOrNull);
         Supplier<CompletionStage<Reply>> write = () -> start(new WriteCall(this, group, command, attempt, time));
         return command instanceof Command.ChangeIndex change
                 ? backlog.submitIndexChange(group, change, write)
@@ -356,10 +353,6 @@ public final class Router implements Groups {
         return address.equals(parts.self().address());
     }
 
-    PoolVersion poolVersion() {
-        return parts.poolVersion();
-    }
-
     Messenger messenger() {
         return parts.messenger();
     }
@@ -374,5 +367,32 @@ public final class Router implements Groups {
 
     LocalReplicas local() {
         return parts.local();
+    }
+
+    /** Waits until the local catalogue replica has a new group layout, which happens shortly after a split. */
+    private static final class LayoutWait extends RoutedCall<GroupLayout> {
+        private static final long POLL_MILLIS = 10;
+
+        private final GroupLayout seen;
+
+        LayoutWait(Router router, GroupLayout seen) {
+            super(router, Replica.CATALOGUE, Timeline.NONE);
+            this.seen = seen;
+        }
+
+        @Override
+        void attempt(int number) {
+            GroupLayout layout = router.layout();
+            if (!layout.equals(seen)) {
+                complete(layout);
+            } else if (!result().isDone()) {
+                router.scheduler().schedule(() -> attempt(number), POLL_MILLIS);
+            }
+        }
+
+        @Override
+        RuntimeException aborted(boolean uncertain, String reason) {
+            return new Groups.UnavailableException("a group is being split: " + reason);
+        }
     }
 }

@@ -5,39 +5,20 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletionStage;
 
 /** Routes the reads and writes of one request, and records them in its timeline. */
-record TimedGroups(Router router, Timeline request) implements Groups {
-    @Override
-    public CompletionStage<Reply> write(int group, Command command) {
-        return write(group, command, null);
-    }
+record TimedGroups(Router groups, Timeline request) implements ForwardingGroups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
-        return request.branch(time -> router.write(group, command, attemptOrNull, time));
+        return request.branch(time -> groups.write(group, command, attemptOrNull, time));
     }
 
     @Override
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
-        return request.branch(time -> router.read(group, read, consistent, time));
+        return request.branch(time -> groups.read(group, read, consistent, time));
     }
 
-    @Override
-    public GroupLayout layout() {
-        return router.layout();
-    }
-
-    @Override
-    public CompletionStage<GroupLayout> layoutAfter(GroupLayout seen) {
-        return router.layoutAfter(seen);
-    }
-
-    @Override
-    public long appliedIndex(int group) {
-        return router.appliedIndex(group);
-    }
 }

@@ -7,7 +7,6 @@ import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timeline;
@@ -76,16 +75,15 @@ final class WriteCall extends RoutedCall<Reply> {
             return;
         }
         Duration timeout = router.attemptTimeout(deadlineMillis);
-        boolean indexed = router.poolVersion().supports(PoolFeature.FRESH_READS);
         router.messenger()
                 .send(
                         target,
-                        Frame.request(indexed ? MessageKind.WRITE_INDEXED : MessageKind.WRITE, group, request),
+                        Frame.request(MessageKind.WRITE_INDEXED, group, request),
                         timeout)
-                .whenComplete((response, failure) -> onResponse(target, indexed, response, failure));
+                .whenComplete((response, failure) -> onResponse(target, response, failure));
     }
 
-    private void onResponse(String target, boolean indexed, byte[] bytes, Throwable failure) {
+    private void onResponse(String target,  byte[] bytes, Throwable failure) {
         if (failure != null) {
             router.targets().forgetLeader(group, target);
             Throwable cause = Stages.unwrap(failure);
@@ -100,7 +98,7 @@ final class WriteCall extends RoutedCall<Reply> {
         byte[] reply;
         try {
             response = parse(target, bytes);
-            reply = indexed && response.status() == Frame.Status.OK ? learnIndex(response.body()) : response.body();
+            reply =  response.status() == Frame.Status.OK ? learnIndex(response.body()) : response.body();
         } catch (IllegalArgumentException garbage) {
             retryUncertain(target + ": " + garbage.getMessage());
             return;

@@ -1,11 +1,9 @@
 package dev.tepui.storage.pool.request.protection;
 
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.command.Read;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
@@ -18,32 +16,12 @@ import java.util.function.Predicate;
  * A {@link Groups} decorator that keeps members from running out of disk space or vector memory. While too few members
  * have space, writes that add data fail with {@link Groups.StorageFullException} before they reach a log. Deletions and
  * commands that complete work in progress always pass, because they free space.
+ *
+ * @param tooLow whether a group must accept no more data, see {@link ResourcePressure#areDisksTooLowFor}
+ * @param tooManyVectors whether a command would add vectors that do not fit in memory, see {@link VectorWrites}
+ * @param quotas whether a table must not grow
  */
-public final class ProtectedGroups implements Groups {
-    private final Groups groups;
-    private final IntPredicate tooLow;
-    private final Predicate<Command> tooManyVectors;
-    private final StorageQuotas quotas;
-
-    /**
-     * Wraps the groups.
-     *
-     * @param tooLow whether a group must accept no more data, see {@link ResourcePressure#areDisksTooLowFor}
-     * @param tooManyVectors whether a command would add vectors that do not fit in memory, see {@link VectorWrites}
-     * @param isOverQuota whether a table must not grow, see {@link StorageQuotas}
-     */
-    public ProtectedGroups(
-            Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, StorageQuotas quotas) {
-        this.quotas = quotas;
-        this.groups = groups;
-        this.tooLow = tooLow;
-        this.tooManyVectors = tooManyVectors;
-    }
-
-    @Override
-    public CompletionStage<Reply> write(int group, Command command) {
-        return write(group, command, null);
-    }
+public record ProtectedGroups(Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, StorageQuotas quotas) implements ForwardingGroups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
@@ -95,26 +73,6 @@ public final class ProtectedGroups implements Groups {
                 toTable.test(migrate.table()) && migrate.items().stream().anyMatch(item -> item.item() != null);
             default -> false;
         };
-    }
-
-    @Override
-    public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
-        return groups.read(group, read, consistent);
-    }
-
-    @Override
-    public GroupLayout layout() {
-        return groups.layout();
-    }
-
-    @Override
-    public CompletionStage<GroupLayout> layoutAfter(GroupLayout seen) {
-        return groups.layoutAfter(seen);
-    }
-
-    @Override
-    public long appliedIndex(int group) {
-        return groups.appliedIndex(group);
     }
 
     @Override

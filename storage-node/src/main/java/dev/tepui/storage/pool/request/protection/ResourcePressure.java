@@ -30,10 +30,7 @@ public final class ResourcePressure {
     /** Response bit: the volume is low. */
     private static final int VOLUME = 1;
 
-    /**
-     * Response bit: vector memory is nearly full. Older members read the whole byte as the volume's state. The bit is
-     * never set while there are any, because no table can have a vector index then.
-     */
+    /** Response bit: vector memory is nearly full. */
     private static final int VECTORS = 2;
 
     /**
@@ -65,19 +62,6 @@ public final class ResourcePressure {
         }
     }
 
-    /**
-     * The dependencies.
-     *
-     * @param vectors whether this node's vector memory is nearly full; always false while no table has a vector index
-     */
-    public record Parts(
-            Supplier<Placement> placement,
-            Member self,
-            Messenger messenger,
-            Scheduler scheduler,
-            Volume volume,
-            BooleanSupplier vectors) {}
-
     /** The members that are low on one resource. */
     private record LowMembers(String resource, Set<Member> members) {
         LowMembers(String resource) {
@@ -93,7 +77,11 @@ public final class ResourcePressure {
         }
     }
 
-    private final Parts parts;
+    private final Supplier<Placement> placement;
+private final Member self;
+private final Messenger messenger;
+private final Volume volume;
+private final BooleanSupplier areVectorsFull;
     private final LowMembers volumes = new LowMembers("volume");
     private final LowMembers vectors = new LowMembers("vectorMemory");
     private volatile Disk disk;
@@ -104,11 +92,19 @@ public final class ResourcePressure {
     /** The position in the rotation over the members of other cells. Accessed by one task at a time. */
     private int turn;
 
-    /** Checks this node's volume once; {@link #start} starts polling. */
-    public ResourcePressure(Parts parts) {
-        this.parts = parts;
+    /**
+     * Checks this node's volume once; {@link #start} starts polling.
+     *
+     * @param areVectorsFull whether this node's vector memory is nearly full; always false while no table has a vector index
+     */
+    public ResourcePressure(Supplier<Placement> placement, Member self, Messenger messenger, Scheduler scheduler, Volume volume, BooleanSupplier areVectorsFull) {
+        this.placement = placement;
+this.self = self;
+this.messenger = messenger;
+this.volume = volume;
+this.areVectorsFull = areVectorsFull;
         this.disk = poll(false);
-        this.task = PeriodicTask.of("free-space-polling", POLL_MILLIS, parts.scheduler(), this::pollAgain);
+        this.task = PeriodicTask.of("free-space-polling", POLL_MILLIS, scheduler, this::pollAgain);
     }
 
     /** Starts checking this node and polling the others. */
@@ -128,7 +124,7 @@ public final class ResourcePressure {
 
     /** Returns the space that must stay free on this node's volume. */
     public long reserveBytes() {
-        return Disk.reserveBytes(disk.totalBytes(), parts.volume().reserve());
+        return Disk.reserveBytes(disk.totalBytes(), volume.reserve());
     }
 
     /**
@@ -139,7 +135,7 @@ public final class ResourcePressure {
         if (volumes.members().isEmpty()) {
             return false;
         }
-        Placement placement = parts.placement().get();
+        Placement placement = this.placement.get();
         return lacksRoomyMajority(placement.voters(group)) || lacksRoomyMajority(placement.formerVoters(group));
     }
 
@@ -158,7 +154,7 @@ public final class ResourcePressure {
     /** Returns whether any voter of a group is low on vector memory. Every voter must hold all the group's vectors. */
     public boolean isMemoryForVectorsLowFor(int group) {
         return isMemoryForVectorsLow()
-                && parts.placement().get().voters(group).stream().anyMatch(vectors.members()::contains);
+                && placement.get().voters(group).stream().anyMatch(vectors.members()::contains);
     }
 
     /** Registers the handler of other members' requests for this member's shortages. */
@@ -168,15 +164,15 @@ public final class ResourcePressure {
 
     /** Responds to a message of another member; never blocks, never fails. */
     public CompletionStage<byte[]> handle() {
-        int response = (disk.low() ? VOLUME : 0) | (parts.vectors().getAsBoolean() ? VECTORS : 0);
+        int response = (disk.low() ? VOLUME : 0) | (areVectorsFull.getAsBoolean() ? VECTORS : 0);
         return CompletableFuture.completedFuture(new byte[] {(byte) response});
     }
 
     private void pollAgain() {
 
         disk = poll(disk.low());
-        volumes.note(parts.self(), disk.low());
-        vectors.note(parts.self(), parts.vectors().getAsBoolean());
+        volumes.note(self, disk.low());
+        vectors.note(self, areVectorsFull.getAsBoolean());
         if (disk.nearlyLow() || polls % POLLS_PER_REQUEST == 0) {
             askAll();
         }
@@ -184,24 +180,24 @@ public final class ResourcePressure {
     }
 
     private void askAll() {
-        List<Member> members = parts.placement().get().allMembers();
+        List<Member> members = placement.get().allMembers();
         volumes.members().retainAll(members);
         vectors.members().retainAll(members);
         List<Member> others = members.stream()
-                .filter(member -> member.cell() != parts.self().cell())
+                .filter(member -> member.cell() != self.cell())
                 .toList();
         int asked = Math.min(others.size(), ASKED_AT_ONCE);
         for (int i = 0; i < asked; i++) {
             ask(others.get(turn++ % others.size()));
         }
         members.stream()
-                .filter(member -> member.cell() == parts.self().cell() && !member.equals(parts.self()))
+                .filter(member -> member.cell() == self.cell() && !member.equals(self))
                 .forEach(this::ask);
     }
 
     /** A member that does not respond is polled again in the next round. */
     private void ask(Member member) {
-        parts.messenger()
+        messenger
                 .send(member.address(), MessageKind.SHORTAGES.withoutBody(), TIMEOUT)
                 .thenAccept(response -> {
                     if (response.length == 1) {
@@ -212,7 +208,6 @@ public final class ResourcePressure {
     }
 
     private Disk poll(boolean wasLow) {
-        Volume volume = parts.volume();
         return Disk.of(volume.totalBytes().getAsLong(), volume.freeBytes().getAsLong(), volume.reserve(), wasLow);
     }
 }

@@ -4,7 +4,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.Map;
@@ -121,11 +120,10 @@ public final class TenantSizes {
     private CompletionStage<Size> measure(Account account) {
         Catalogue known = catalogue.get();
         meters.keySet().removeIf(other -> known.tenants().find(other).isEmpty());
-        boolean chargesChanges = known.supports(PoolFeature.CHARGED_CHANGES);
         CompletionStage<Size> total = CompletableFuture.completedFuture(Size.EMPTY);
         for (Table table : known.tablesOf(account)) {
             for (int number : table.numbers().toArray()) {
-                Read read = chargesChanges && number == table.number()
+                Read read =  number == table.number()
                         ? new Read.GetChargedBytes(number)
                         : new Read.GetStatistics(number);
                 total = total.thenCompose(before -> bytes(read).thenApply(bytes -> before.plus(table, bytes)));

@@ -5,8 +5,6 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Transaction;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Scheduler;
 import java.util.List;
@@ -26,13 +24,11 @@ final class TokenClaims {
     private static final UUID ANONYMOUS = new UUID(0, 0);
 
     private final Groups groups;
-    private final PoolVersion poolVersion;
     private final DeferredWrites<Command.Claim> claiming;
 
     /** {@code scheduler} times the batched writes. */
-    TokenClaims(Groups groups, Scheduler scheduler, PoolVersion poolVersion) {
+    TokenClaims(Groups groups, Scheduler scheduler) {
         this.groups = groups;
-        this.poolVersion = poolVersion;
         this.claiming = new DeferredWrites<>(groups, scheduler, CLAIM_AFTER_MILLIS, Command.ClaimTokens::new);
     }
 
@@ -42,10 +38,7 @@ final class TokenClaims {
      * @param coordinator the group that will commit the transaction
      */
     CompletionStage<Boolean> isUsedOtherwise(Transaction.Token token, int coordinator) {
-        Read read = poolVersion.supports(PoolFeature.RETRY_DEDUPLICATION)
-                ? new Read.TryToken(token, coordinator)
-                : new Read.GetToken(token);
-        return isUsedOtherwise(home(token), read, token);
+        return isUsedOtherwise(home(token), new Read.TryToken(token, coordinator), token);
     }
 
     private CompletionStage<Boolean> isUsedOtherwise(int home, Read read, Transaction.Token token) {

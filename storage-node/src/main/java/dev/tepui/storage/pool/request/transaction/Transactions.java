@@ -4,7 +4,6 @@ import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.pool.request.transaction.WriteTransaction.AttemptResult;
@@ -23,36 +22,27 @@ import java.util.function.UnaryOperator;
  * like those of {@link Groups}.
  */
 public final class Transactions {
-    /**
-     * The dependencies.
-     *
-     * @param ids generates IDs that are never reused
-     * @param poolVersion determines which messages may be sent
-     */
-    public record Parts(
-            Groups groups,
-            ConflictRetries retries,
-            Scheduler scheduler,
-            Supplier<UUID> ids,
-            PoolTime poolTime,
-            PoolVersion poolVersion) {}
 
-    private final Parts parts;
+    private final Groups groups;
+private final ConflictRetries retries;
+private final PoolTime poolTime;
     private final WriteTransaction.Dependencies tools;
     private final ConflictQueues queues;
     private final UnaryOperator<String> storedTokens;
 
-    public Transactions(Parts parts) {
-        this(parts, UnaryOperator.identity());
-    }
-
-    /** {@code storedTokens} maps a client request token to the value under which it is stored. */
-    public Transactions(Parts parts, UnaryOperator<String> storedTokens) {
+    /**
+     * {@code storedTokens} maps a client request token to the value under which it is stored.
+     *
+     * @param ids generates IDs that are never reused
+     */
+    public Transactions(Groups groups, ConflictRetries retries, Scheduler scheduler, Supplier<UUID> ids, PoolTime poolTime, UnaryOperator<String> storedTokens) {
         this.storedTokens = storedTokens;
-        this.parts = parts;
+        this.groups = groups;
+this.retries = retries;
+this.poolTime = poolTime;
         this.tools =
-                WriteTransaction.Dependencies.of(parts.groups(), parts.scheduler(), parts.ids(), parts.poolVersion());
-        this.queues = new ConflictQueues(parts.scheduler());
+                WriteTransaction.Dependencies.of(groups, scheduler, ids);
+        this.queues = new ConflictQueues(scheduler);
     }
 
     /**
@@ -72,7 +62,7 @@ public final class Transactions {
             List<Command.OfItem> actions, String token, Bytes digest, Timeline time) {
         Transaction.Token known = null;
         if (token != null) {
-            OptionalLong now = parts.poolTime().estimateMillis();
+            OptionalLong now = poolTime.estimateMillis();
             if (now.isEmpty()) {
                 return CompletableFuture.failedFuture(new Groups.UnavailableException(
                         "cannot check the client request token because the pool time is unknown"));
@@ -80,7 +70,7 @@ public final class Transactions {
             known = new Transaction.Token(storedTokens.apply(token), digest, now.getAsLong());
         }
         WriteTransaction transaction = new WriteTransaction(tools.timedBy(time), actions, known);
-        return execute(transaction, parts.retries().untilMillis()).thenCompose(AttemptResult::result);
+        return execute(transaction, retries.untilMillis()).thenCompose(AttemptResult::result);
     }
 
     /** Queues for items that are known to be contended; otherwise tries immediately. */
@@ -99,13 +89,13 @@ public final class Transactions {
                     untilMillis,
                     turn -> turn.hasWaited()
                             ? runWithRetries(transaction, untilMillis)
-                            : parts.retries()
+                            : retries
                                     .resume(first, transaction::attempt, AttemptResult::isRetriable, untilMillis));
         });
     }
 
     private CompletionStage<AttemptResult> runWithRetries(WriteTransaction transaction, long untilMillis) {
-        return parts.retries().run(transaction::attempt, AttemptResult::isRetriable, untilMillis);
+        return retries.run(transaction::attempt, AttemptResult::isRetriable, untilMillis);
     }
 
     /**
@@ -114,7 +104,7 @@ public final class Transactions {
      * @param keys the keys of distinct items
      */
     public CompletionStage<ReadOutcome> read(List<ItemKey> keys, ConsistentReader reader) {
-        ReadTransaction transaction = new ReadTransaction(parts.groups(), reader, keys);
-        return parts.retries().run(transaction::attempt, ReadOutcome.Conflicts.class::isInstance);
+        ReadTransaction transaction = new ReadTransaction(groups, reader, keys);
+        return retries.run(transaction::attempt, ReadOutcome.Conflicts.class::isInstance);
     }
 }

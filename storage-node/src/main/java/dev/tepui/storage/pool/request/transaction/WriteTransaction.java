@@ -10,7 +10,6 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Prepared.Stage;
 import dev.tepui.storage.model.command.Transaction;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.transaction.WriteOutcome.Cancelled;
 import dev.tepui.storage.pool.request.transaction.WriteOutcome.Committed;
@@ -84,8 +83,8 @@ final class WriteTransaction {
 
     /** The dependencies that all transactions of a node share. */
     record Dependencies(Groups groups, DecisionBroadcaster decisions, TokenClaims claims, Supplier<UUID> ids) {
-        static Dependencies of(Groups groups, Scheduler scheduler, Supplier<UUID> ids, PoolVersion poolVersion) {
-            TokenClaims claims = new TokenClaims(groups, scheduler, poolVersion);
+        static Dependencies of(Groups groups, Scheduler scheduler, Supplier<UUID> ids) {
+            TokenClaims claims = new TokenClaims(groups, scheduler);
             return new Dependencies(groups, new DecisionBroadcaster(groups, scheduler), claims, ids);
         }
 

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.json.JsonObject;
@@ -35,15 +34,10 @@ class StsEndpointTest {
     private long nowMillis = NOW * 1_000;
     private CompletableFuture<Boolean> review = CompletableFuture.completedFuture(true);
     private final List<String> reviewed = new ArrayList<>();
-    private final StsEndpoint requests = new StsEndpoint(
-            () -> settings,
-            shown -> {
+    private final StsEndpoint requests = new StsEndpoint(() -> settings, shown -> {
                 reviewed.add(shown);
                 return review;
-            },
-            () -> nowMillis,
-            () -> poolVersion,
-            namespace -> account);
+            }, () -> nowMillis, namespace -> account);
 
     @BeforeEach
     void trust() throws GeneralSecurityException {
@@ -125,18 +119,6 @@ class StsEndpointTest {
         assertRejected(login(ROLE, "&Tags=x"), 400, "ValidationError", "Tags");
         assertRejected(login(ROLE, "&%zz=x"), 400, "ValidationError", "form-encoded");
         assertRejected("Action=%3Cx%3E%01" + version, 400, "InvalidAction", "&lt;x&gt;?");
-    }
-
-    @Test
-    void shouldAcceptTagConditionsOnlyWhenAllMembersSupportThem() {
-        String policy = "&Policy=" + URLEncoder.encode("""
-                {"Statement": {"Effect": "Allow", "Action": "*", "Resource": "*",
-                 "Condition": {"StringEquals": {"aws:ResourceTag/team": "shop"}}}}""", StandardCharsets.UTF_8);
-        assertThat(ask(login(ROLE, policy)).status()).isEqualTo(200);
-
-        poolVersion = PoolFeature.BULK_PUTS.since() - 1;
-
-        assertRejected(login(ROLE, policy), 400, "MalformedPolicyDocument", "have been upgraded");
     }
 
     @Test

@@ -16,7 +16,6 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.capacity.TableCapacity;
 import dev.tepui.testing.IntegrationTest;
 import java.math.BigDecimal;
@@ -51,8 +50,7 @@ class BaseItemFetcherTest {
                         + keySchema("s") + ",\"LocalSecondaryIndexes\":[{\"IndexName\":\"byX\",\"KeySchema\":"
                         + keySchema("x") + ",\"Projection\":{\"ProjectionType\":\"KEYS_ONLY\"}}]}");
         CapacityAdmission admission = new CapacityAdmission(TableCapacity.UNLIMITED, "items", "arn");
-        index = new TableAccess(
-                        server.pool().current().get("items"), Long.MAX_VALUE, () -> PoolVersion.NEWEST, admission)
+        index = new TableAccess(server.pool().current().get("items"), Long.MAX_VALUE, admission)
                 .index("byX");
     }
 

@@ -39,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -147,10 +146,7 @@ class SearchVectorsTest {
 
     private String call(String operation, String body) {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        Operations.Entry entry = StreamSupport.stream(operations.entries().spliterator(), false)
-                .filter(candidate -> candidate.name().equals(operation))
-                .findFirst()
-                .orElseThrow();
+        Operations.Entry entry = operations.named(operation);
         Call call = new Call(
                 Caller.ITSELF,
                 RequestReader.read(entry.shape(), json),

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TableEncryptionTest {
     private static final ApiModel MODEL = ApiModel.load(Set.of("CreateTable"));
-    private static final TableEncryption ON = new TableEncryption("eu-central-1", true);
-    private static final TableEncryption OFF = new TableEncryption("eu-central-1", false);
+    private static final TableEncryption ON = new TableEncryption("eu-central-1", true, null);
+    private static final TableEncryption OFF = new TableEncryption("eu-central-1", false, null);
 
     private static Structure request(String specification) {
         String body = "{\"TableName\": \"orders\", \"SSESpecification\": {" + specification.replace('\'', '"') + "}}";

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RecoveryWindow;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.Backups;
@@ -254,24 +253,6 @@ class BackupOperationsTest {
                                 null))))
                 .toCompletableFuture()
                 .join();
-    }
-
-    @Test
-    void shouldReportWhenBackupsMustWaitForAnUpgrade() {
-        String arn = backUp();
-        server.runAs(PoolFeature.BACKUPS.since() - 1);
-
-        String text = "Backups become available when all members of the pool have been upgraded. Please retry later";
-        String unavailable = "ContinuousBackupsUnavailableException";
-        rejected("CreateBackup", "{'TableName':'orders','BackupName':'first'}", unavailable, text);
-        rejected("UpdateContinuousBackups", ENABLE, unavailable, text);
-        rejected(
-                "RestoreTableFromBackup",
-                "{'TargetTableName':'again','BackupArn':'" + arn + "'}",
-                "BackupNotFoundException",
-                "Backup cannot be read: " + arn + ". " + text);
-        // Disabling what is already disabled changes nothing.
-        ok("UpdateContinuousBackups", ENABLE.replace("true", "false"));
     }
 
     @Test

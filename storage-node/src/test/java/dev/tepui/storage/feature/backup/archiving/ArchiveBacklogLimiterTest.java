@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.backup.file.MemoryScratch;
@@ -14,7 +15,6 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.pool.control.region.RegionLink;
@@ -76,7 +76,7 @@ class ArchiveBacklogLimiterTest {
     @Test
     void shouldUseOnlyOldCommandsDuringAnUpgrade() {
         world = new ArchiveTaskFixture(
-                "pool", new VirtualTime(), new MemoryObjectStore(), PoolFeature.SKIPPED_BACKLOGS.since() - 1);
+                "pool", new VirtualTime(), new MemoryObjectStore(), PoolVersion.PREVIOUS);
         Table table = world.declare("orders", true);
         write(table, 100);
 
@@ -128,9 +128,9 @@ class ArchiveBacklogLimiterTest {
     /** A directory on an unreachable file server blocks every thread that accesses it. */
     @Test
     void shouldNotWaitForTasksThatUseTheObjectStore() {
-        assertThat(limit().lane())
-                .isNotEqualTo(new BackupFinalizer(world.parts(), MemoryScratch::new).lane())
-                .isNotEqualTo(new ArchiveGarbageCollector(world.parts()).lane());
+        assertThat(limit().schedule().lane())
+                .isNotEqualTo(new BackupFinalizer(world.parts(), MemoryScratch::new).schedule().lane())
+                .isNotEqualTo(new ArchiveGarbageCollector(world.parts()).schedule().lane());
     }
 
     /** The object store was removed from the pool's settings while point-in-time recovery stayed enabled. */

@@ -169,8 +169,7 @@ final class ArchiveTaskFixture {
 
     /** Creates a table with or without continuous backups. */
     Table declare(String name, boolean continuous) {
-        Command declare = new Command.DeclareTable(
-                new TableDefinition(
+        Command declare = new Command.DeclareTable(new TableDefinition(
                         name,
                         List.of(new AttributeDefinition("pk", KeyType.S)),
                         List.of(new KeyElement("pk", Role.HASH)),
@@ -178,10 +177,7 @@ final class ArchiveTaskFixture {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(continuous, null))),
-                null,
-                "id of " + name + " in " + pool,
-                time.nowMillis());
+                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(continuous, null))), null, null, "id of " + name + " in " + pool, time.nowMillis());
         Table table = ((Reply.TableIs) apply(declare)).table();
         return settle(table);
     }
@@ -195,7 +191,7 @@ final class ArchiveTaskFixture {
         for (int group = 0; group < calm.count(); group++) {
             calm.write(
                     group,
-                    new Command.CaptureTable(table.number(), table.consumers().version(), wishes));
+                    new Command.CaptureTable(table.number(), table.consumers().version(), wishes, null));
         }
         apply(Command.ofAll(
                 calm.layout(),

@@ -133,8 +133,8 @@ class BackupFinalizerTest {
     void shouldNotBlockThePoolHeartbeat() {
         ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
         ArchiveContext parts = world.parts();
-        assertThat(new BackupFinalizer(parts, MemoryScratch::new).lane())
-                .isNotEqualTo(new PoolStateWriter(parts, world.urgency).lane());
+        assertThat(new BackupFinalizer(parts, MemoryScratch::new).schedule().lane())
+                .isNotEqualTo(new PoolStateWriter(parts, world.urgency).schedule().lane());
     }
 
     private static ArchiveProgress group(long firstMillis, long lastMillis) {

@@ -93,8 +93,7 @@ class GapDetectorTest {
         rounds(7);
         RestorableTimes times = times();
 
-        RecoveryWindow derived = new PoolState.RestorableTable(
-                        table, times.archive("pool", table), times.latestMillis())
+        RecoveryWindow derived = new PoolState.RestorableTable(table, times.archive("pool", table), times.latestMillis(), null)
                 .toBackup(world.store, world.time.nowMillis())
                 .window();
 

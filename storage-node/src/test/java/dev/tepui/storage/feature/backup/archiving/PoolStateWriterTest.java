@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.backup.file.PoolState;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -48,10 +48,8 @@ class PoolStateWriterTest {
     }
 
     @Test
-    void shouldRecordRecoveryWindowsOnlyWhenAllMembersCanReadThem() {
-        assertThat(recordedIn(PoolFeature.DISASTER_RECOVERY.since() - 1).window())
-                .isNull();
-        assertThat(recordedIn(PoolFeature.DISASTER_RECOVERY.since()).window()).isNotNull();
+    void shouldRecordRecoveryWindows() {
+        assertThat(recordedIn(PoolVersion.PREVIOUS).window()).isNotNull();
     }
 
     private PoolState.RestorableTable recordedIn(int poolVersion) {

@@ -1,6 +1,7 @@
 // This file may be long, because its cases cover one decision and share their steps.
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -279,7 +280,7 @@ class PredecessorRecoveryTest {
         Table first = old.declare("carts", false);
         old.backUp(first, "1");
         remove(old, first);
-        old.apply(new Command.DeclareTable(first.definition(), null, "second carts", time.nowMillis()));
+        old.apply(new Command.DeclareTable(first.definition(), null, null, "second carts", time.nowMillis()));
         live(old);
 
         succeed(young);
@@ -443,7 +444,7 @@ class PredecessorRecoveryTest {
     void shouldAdmitAReplicaOnlyWhileAPeerServesTheTable() {
         TableDefinition global = old.declare("accounts", false).definition().withReplicas(List.of("west"));
         remove(old, old.catalogue().get("accounts"));
-        old.apply(new Command.DeclareTable(global, null, "global accounts", time.nowMillis()));
+        old.apply(new Command.DeclareTable(global, null, null, "global accounts", time.nowMillis()));
         live(old);
         live(young);
 
@@ -474,7 +475,7 @@ class PredecessorRecoveryTest {
                     region,
                     0,
                     List.of(new RegionHandshake.SharedTable(
-                            "accounts", "id", "", true, isFilled, Set.of(), links, null))));
+                            "accounts", "id", "", true, isFilled, Set.of(), links, null)), PoolVersion.NEWEST));
         }
 
         @Override
@@ -562,7 +563,7 @@ class PredecessorRecoveryTest {
     }
 
     private static void track(ArchiveTaskFixture world, RegionLink link) {
-        assertThat(new HeldTableTracker(world.parts(), link).track()).isCompleted();
+        assertThat(new HeldTableTracker(world.parts(), link).round()).isCompleted();
     }
 
     private static Takeover takeover(ArchiveTaskFixture world) {

@@ -141,7 +141,7 @@ class DaxErrorsTest {
 
     private static List<Object> reported(ApiError error) {
         CborWriter out = new CborWriter();
-        KeySchema keys = new KeySchema(new AttributeDefinition("id", KeyType.S), null);
+        KeySchema keys = new KeySchema(new AttributeDefinition("id", KeyType.S), null, List.of());
         NamedTable table = new NamedTable("orders", keys, new OneList(), ParsedMemory.unlimited());
         DaxErrors.write(error, "REQUEST", List.of(table, table, table), out);
         return CborReader.readAll(out.toBytes());

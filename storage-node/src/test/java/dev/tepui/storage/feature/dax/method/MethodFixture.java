@@ -27,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.StreamSupport;
 
 /**
  * Runs DAX methods and their operations on an in-memory pool with the table {@code orders} ({@code who}: S, {@code no}:
@@ -110,10 +109,7 @@ final class MethodFixture {
     }
 
     private void run(String operation, byte[] request, JsonOutput response) {
-        Operations.Entry entry = StreamSupport.stream(operations.entries().spliterator(), false)
-                .filter(candidate -> candidate.name().equals(operation))
-                .findFirst()
-                .orElseThrow();
+        Operations.Entry entry = operations.named(operation);
         Call call = new Call(
                 Caller.ITSELF,
                 RequestReader.read(entry.shape(), request),

@@ -10,7 +10,6 @@ import dev.tepui.storage.feature.dax.value.UnknownListException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.wire.error.ApiError;
@@ -189,16 +188,4 @@ class CatalogueAttributeListsTest {
         assertThat(lists.names(known(() -> lists.number(NAMES)))).isEqualTo(NAMES);
     }
 
-    /** A member with an older release would stop at the unknown log entry. */
-    @Test
-    void shouldWaitUntilAllMembersSupportAttributeLists() {
-        InMemoryPool older = new InMemoryPool();
-        CatalogueAttributeLists early = new CatalogueAttributeLists(older, older);
-        older.write(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.GLOBAL_TABLES.since()));
-        long index = older.appliedIndex(Replica.CATALOGUE);
-
-        assertRejects(() -> early.number(NAMES), ApiError.Type.INTERNAL_SERVER_ERROR, "have been upgraded");
-        assertRejects(() -> early.names(7), ApiError.Type.INTERNAL_SERVER_ERROR, "have been upgraded");
-        assertThat(older.appliedIndex(Replica.CATALOGUE)).isEqualTo(index);
-    }
 }

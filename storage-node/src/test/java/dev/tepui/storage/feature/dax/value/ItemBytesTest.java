@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ItemBytesTest {
     private static final HexFormat HEX = HexFormat.of();
-    private static final KeySchema SCHEMA = new KeySchema(new AttributeDefinition("id", KeyType.S), null);
+    private static final KeySchema SCHEMA = new KeySchema(new AttributeDefinition("id", KeyType.S), null, List.of());
 
     private final MemoryLists lists = new MemoryLists();
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.dax.value;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,9 +78,7 @@ class KeyBytesTest {
     }
 
     private static KeySchema schema(KeyType partition, KeyType sortOrNull) {
-        return new KeySchema(
-                new AttributeDefinition("id", partition),
-                sortOrNull == null ? null : new AttributeDefinition("place", sortOrNull));
+        return new KeySchema(new AttributeDefinition("id", partition), sortOrNull == null ? null : new AttributeDefinition("place", sortOrNull), List.of());
     }
 
     private static AttributeValue value(KeyType type, String text) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Account;
-import dev.tepui.storage.model.pool.PoolFeature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,15 +38,6 @@ class ExportFilterRulesTest {
     @AfterEach
     void stop() {
         server.close();
-    }
-
-    @Test
-    void shouldRejectOnlyFilteredExportsUntilThePoolIsUpgraded() {
-        server.runAs(PoolFeature.BULK_PUTS.since() - 1);
-
-        assertThat(exportWithValueOf(1)).contains("ValidationException", "all members of the pool have been upgraded");
-        assertThat(server.pool().current().jobs()).isEmpty();
-        assertThat(call(EXPORT, SOURCE + "}")).contains("IN_PROGRESS");
     }
 
     @Test

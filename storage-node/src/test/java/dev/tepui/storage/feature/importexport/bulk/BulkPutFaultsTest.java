@@ -14,8 +14,6 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.AttributeValue;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.ReplicaChange;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
@@ -373,14 +371,4 @@ class BulkPutFaultsTest {
         assertThat(hurry(job).getString("FailureCode")).isEqualTo("DynamoDBAccessDeniedException");
     }
 
-    @Test
-    void shouldNotStartWhileMembersOfAnOlderVersionRun() {
-        server.createTable("mixed");
-        server.api().runAs(PoolFeature.BULK_PUTS.since() - 1);
-
-        JsonObject response = server.call("StartBulkPutItems", request("mixed").encode());
-
-        server.api().runAs(PoolVersion.NEWEST);
-        assertThat(response.getString("message")).endsWith("when all members of the pool have been upgraded");
-    }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.importexport.bulk;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +28,6 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.Features;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStores;
@@ -106,7 +106,7 @@ final class BulkPutServer implements AutoCloseable {
 
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
-    private final BackgroundRunner runner = new BackgroundRunner(new RealTime());
+    private final BackgroundRunner runner = new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1));
     private final ObjectStores files;
     private final TestServer server;
     private final JobScheduler jobs;
@@ -142,12 +142,11 @@ final class BulkPutServer implements AutoCloseable {
                 pool()::current,
                 bucket -> new UserBucket(bucket, confined),
                 id -> BulkJournal.open(ofJobs.apply(files), "pool", id),
-                new BulkPutAuthorizer(gate, () -> MODEL),
-                () -> MODEL,
+                new BulkPutAuthorizer(gate, MODEL),
+                MODEL,
                 ItemSize.COLLECTION_MAX_BYTES));
         jobs = new JobScheduler(
-                new JobScheduler.Parts(
-                        pool(), pool()::current, group -> leads, FakePoolTime.of(pool()::nowMillis), runner),
+                new JobScheduler.Parts(pool(), pool()::current, group -> leads, FakePoolTime.of(pool()::nowMillis), runner, () -> false),
                 Map.of(BulkPut.class, job));
         jobs.start();
     }
@@ -167,14 +166,9 @@ final class BulkPutServer implements AutoCloseable {
     /** Sets what roles grant to every ServiceAccount, as in {@code WRITE_ITEMS orders} or {@code READ_ITEMS null}. */
     void grant(String... roles) {
         VirtualTime time = new VirtualTime();
-        GrantCache rights = new GrantCache(
-                (user, grants) -> CompletableFuture.completedFuture(grants.stream()
+        GrantCache rights = new GrantCache((user, grants) -> CompletableFuture.completedFuture(grants.stream()
                         .map(grant -> List.of(roles).contains(grant.right() + " " + grant.table()))
-                        .toList()),
-                new PeerGrantExchange(List::of, null),
-                time,
-                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}),
-                () -> PoolVersion.NEWEST);
+                        .toList()), new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         permissions = new RequestAuthorizer(rights, pool()::current, pool()::latest, "us-east-1", () -> 1);
     }
 

@@ -3,7 +3,7 @@ package dev.tepui.storage.feature.importexport.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.airlift.compress.v3.zstd.ZstdJavaOutputStream;
+import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -117,7 +117,7 @@ class CompressedFilesTest {
         try (OutputStream out = switch (compression) {
             case NONE -> file;
             case GZIP -> new GZIPOutputStream(file);
-            case ZSTD -> new ZstdJavaOutputStream(file);
+            case ZSTD -> new ZstdOutputStream(file);
         }) {
             out.write(TEXT.getBytes(StandardCharsets.UTF_8));
         }

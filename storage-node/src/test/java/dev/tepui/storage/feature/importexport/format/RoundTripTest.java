@@ -10,7 +10,7 @@ import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.RandomItems;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.shape.ApiModel;
-import io.airlift.compress.v3.zstd.ZstdJavaOutputStream;
+import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -76,7 +76,7 @@ class RoundTripTest {
         return switch (compression) {
             case NONE -> out;
             case GZIP -> new GZIPOutputStream(out);
-            case ZSTD -> new ZstdJavaOutputStream(out);
+            case ZSTD -> new ZstdOutputStream(out);
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.importexport.job;
 
+import dev.tepui.storage.model.scaling.Quotas;
+import dev.tepui.storage.model.catalogue.Tenants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -90,14 +92,7 @@ class ArchiveEndsTest {
         Table replaced = isDeleted
                 ? DeletedTables.streamsOf(table, now)
                 : Generations.endArchive(Generations.retire(table, now), now);
-        Catalogue catalogue = new Catalogue(
-                1,
-                new TreeMap<>(Map.of(replaced.name(), replaced)),
-                new TreeMap<>(Map.of(backup.id(), backup)),
-                pool.current().jobs(),
-                pool.current().sweeps(),
-                null,
-                PoolVersion.NEWEST);
+        Catalogue catalogue = new Catalogue(1, new TreeMap<>(Map.of(replaced.name(), replaced))).withBackups(new TreeMap<>(Map.of(backup.id(), backup))).withJobs(pool.current().jobs()).withPoolVersion(PoolVersion.NEWEST).withSettings(new Catalogue.Settings(pool.current().sweeps(), Quotas.UNLIMITED, Tenants.NONE));
         ArchiveEnds afterSwitch = new ArchiveEnds(pool, () -> catalogue, pool::nowMillis);
 
         afterSwitch.of(job);

@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.importexport.job;
 
+import dev.tepui.storage.model.scaling.Quotas;
+import dev.tepui.storage.model.catalogue.Tenants;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -203,14 +205,7 @@ class FilteredExportTest {
                 null,
                 null,
                 null);
-        catalogue = new Catalogue(
-                2,
-                new TreeMap<>(),
-                new TreeMap<>(Map.of("id", last)),
-                new TreeMap<>(),
-                catalogue.sweeps(),
-                catalogue.placement(),
-                11);
+        catalogue = new Catalogue(2, new TreeMap<>()).withBackups(new TreeMap<>(Map.of("id", last))).withPlacement(catalogue.placement()).withPoolVersion(11).withSettings(new Catalogue.Settings(catalogue.sweeps(), Quotas.UNLIMITED, Tenants.NONE));
 
         assertThat(export(partition(1).json(), ExportLines.Format.ION, null))
                 .containsExactlyInAnyOrderElementsOf(expected(partition(1), ExportLines.Format.ION, null));

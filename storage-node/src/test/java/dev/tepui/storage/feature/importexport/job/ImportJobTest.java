@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.importexport.job;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,7 +63,7 @@ class ImportJobTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final RealTime time = new RealTime();
-    private final BackgroundRunner runner = new BackgroundRunner(time);
+    private final BackgroundRunner runner = new BackgroundRunner(time, new BackgroundBudget(time, 1));
 
     @TempDir
     private Path directory;
@@ -86,9 +87,9 @@ class ImportJobTest {
                 pool,
                 stores,
                 new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
-                () -> MODEL);
+                MODEL);
         jobs = new JobScheduler(
-                new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner),
+                new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),
                 Map.of(Job.Import.class, importing));
         jobs.start();
     }

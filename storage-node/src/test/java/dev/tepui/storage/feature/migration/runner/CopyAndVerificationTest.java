@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.migration.runner;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,7 +40,7 @@ class CopyAndVerificationTest {
     }
 
     private static Workers workers(SimulatedTables tables) {
-        return new Workers(new BackgroundRunner(tables), failure -> {});
+        return new Workers(new BackgroundRunner(tables, new BackgroundBudget(tables, 1)), failure -> {});
     }
 
     private static void followUntil(SimulatedTables tables, BooleanSupplier isDone) {

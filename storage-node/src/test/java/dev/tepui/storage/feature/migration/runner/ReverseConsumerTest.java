@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.migration.runner;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -32,7 +33,7 @@ class ReverseConsumerTest {
                     () -> tables,
                     () -> CompletableFuture.completedFuture("source-id"),
                     key -> CompletableFuture.completedFuture(tables.target.get(TestItems.id(key))),
-                    new BackgroundRunner(tables)));
+                    new BackgroundRunner(tables, new BackgroundBudget(tables, 1))));
     private final AtomicBoolean leads = new AtomicBoolean(true);
     private final Leadership leadership = new AssumedLeadership(0, group -> leads.get());
 
@@ -48,7 +49,7 @@ class ReverseConsumerTest {
         KeyCodec.Key key = KeyCodec.Key.at(TestItems.KEYS.position(TestItems.key(id)));
         Bytes image = valueOrNull == null ? null : new Bytes(ItemCodec.encode(TestItems.item(id, valueOrNull)));
         Change.Kind kind = image == null ? Change.Kind.REMOVE : Change.Kind.MODIFY;
-        return new Change(Position.START, 1, kind, cause, key.hash(), key.bytes(), null, image);
+        return new Change(Position.START, 1, kind, cause, key.hash(), key.bytes(), null, image, 0);
     }
 
     @Test

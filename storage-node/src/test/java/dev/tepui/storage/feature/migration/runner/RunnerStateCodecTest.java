@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RunnerStateCodecTest {
     @Test
-    void shouldKeepItsStoredLayout() {
+    void shouldReadVersion1() {
         Segment halfway = new Segment(new Bytes(new byte[] {9}), 300, false);
         RunnerState state = new RunnerState(
                 "i",
@@ -22,20 +22,17 @@ class RunnerStateCodecTest {
                 new RunnerState.Unapplied(5, List.of()),
                 LateChanges.NONE);
 
-        Bytes stored = RunnerStateCodec.encode(state);
+        Bytes stored = bytes("010101690101070101016502010109ac020000020101000101017401010109ac02000000000405");
 
-        assertThat(HexFormat.of().formatHex(stored.array()))
-                .isEqualTo("010101690101070101016502010109ac020000020101000101017401010109ac02000000000405");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
     }
 
     @Test
-    void shouldStoreTheRecordsOfUnappliedWritesInVersion2() {
+    void shouldReadTheRecordsOfUnappliedWritesInVersion2() {
         RunnerState state = RunnerState.START.withUnapplied(3, List.of("a", "b", "a"));
 
-        Bytes stored = RunnerStateCodec.encode(state);
+        Bytes stored = bytes("02000000010000030201610162");
 
-        assertThat(HexFormat.of().formatHex(stored.array())).isEqualTo("02000000010000030201610162");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
     }
 
@@ -46,25 +43,25 @@ class RunnerStateCodecTest {
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(RunnerState.START.withUnapplied(2, List.of()));
     }
 
-    private static RunnerState withSums(KeySums sums) {
+    private static Bytes bytes(String hex) {
+return new Bytes(HexFormat.of().parseHex(hex));
+}
+
+private static RunnerState withSums(KeySums sums) {
         return RunnerState.START.withVerification(
                 new RunnerState.Verification(null, List.of(), Segment.START, 0, new Segment(null, 6, true), sums));
     }
 
     @Test
-    void shouldStoreSumsAndLateChangesOnlyFromPoolVersion14() {
+    void shouldKeepItsStoredLayout() {
         RunnerState state = withSums(KeySums.ZERO.minus(List.of(new long[] {9L << 48 | 3})))
                 .withLate(LateChanges.NONE.arrivedAt(7).readTo(8).withUnapplied(2, List.of("a")));
 
-        Bytes stored = RunnerStateCodec.encode(state, 14);
+        Bytes stored = RunnerStateCodec.encode(state);
 
         assertThat(HexFormat.of().formatHex(stored.array()))
                 .isEqualTo("0300000001000100000000000001000601020002fffffffd0000070802010161");
         assertThat(RunnerStateCodec.decode(stored)).isEqualTo(state);
-        assertThat(HexFormat.of().formatHex(RunnerStateCodec.encode(state, 13).array()))
-                .isEqualTo("0200000001000100000000000002010161");
-        assertThat(HexFormat.of().formatHex(RunnerStateCodec.encode(state, 12).array()))
-                .isEqualTo("0100000001000100000000000002");
     }
 
     @Test
@@ -74,8 +71,8 @@ class RunnerStateCodecTest {
         RunnerState state = withSums(KeySums.ZERO.plus(List.of(digests)));
         RunnerState crowded = state.withStream(new Bytes(new byte[900_000]));
 
-        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(state, 14))).isEqualTo(state);
-        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(crowded, 14)))
+        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(state))).isEqualTo(state);
+        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(crowded)))
                 .isEqualTo(crowded.withoutSums());
     }
 

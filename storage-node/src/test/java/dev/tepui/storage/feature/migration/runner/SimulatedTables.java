@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.migration.runner;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.feature.migration.session.MigrationWrite;
 import dev.tepui.storage.feature.migration.source.SourceChange;
@@ -58,7 +59,7 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
     Transfer transfer(long unitsPerSecond, Runnable sourceCheck) {
         PagePermits permits = new PagePermits(0);
         SourceReader reader =
-                new SourceReader(this, new BackgroundRunner(this), permits, stream::nextSequence, unitsPerSecond);
+                new SourceReader(this, new BackgroundRunner(this, new BackgroundBudget(this, 1)), permits, stream::nextSequence, unitsPerSecond);
         return new Transfer(
                 reader,
                 sourceCheck,

@@ -19,7 +19,6 @@ import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationChange;
 import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -91,7 +90,6 @@ final class MigratingPool {
                 new ReplicatedTables.Identity(
                         () -> new UUID(1, random.nextLong()), FakePoolTime.of(() -> NOW_MILLIS), () -> "pool", "eu"));
         migrations = new Migrations(groups, tables);
-        apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.MIGRATION.since()));
         List<TableStep> steps = List.of(
                 new TableRemovalStep(groups, this::catalogue, null),
                 new ConsumerPropagationStep(groups),

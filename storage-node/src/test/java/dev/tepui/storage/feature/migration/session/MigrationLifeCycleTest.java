@@ -21,7 +21,6 @@ import dev.tepui.storage.model.migration.MigrationSpec;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.RecoveryPlan;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Generations;
@@ -196,7 +195,6 @@ class MigrationLifeCycleTest {
     }
 
     private MigrationSession removeAfterTheCutover() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DEFERRED_MIGRATION_END.since()));
         cutOver(true);
         pool.declare(MigrationChange.DEFERRED_REMOVAL);
         return pool.claim();
@@ -299,7 +297,7 @@ class MigrationLifeCycleTest {
                 "shop",
                 new StreamSink.Endpoint("http://shop", 10, null),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY, false),
                 new StreamSink.RetryPolicy(-1, -1));
         pool.await(pool.tables
                 .migratedAs(migration(Primary.TARGET, false))

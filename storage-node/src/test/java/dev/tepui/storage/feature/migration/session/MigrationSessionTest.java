@@ -26,7 +26,6 @@ import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.migration.MigrationProgress;
 import dev.tepui.storage.model.migration.MigrationSpec.Primary;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
@@ -119,7 +118,6 @@ class MigrationSessionTest {
 
     @Test
     void shouldApplyLateChangesOnlyToItemsThatClientsHaveNotWrittenSinceTheCutover() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.CUTOVER_TRACKING.since()));
         MigrationSession former = pool.start(Primary.TARGET, true);
         MigrationSession session = pool.claim();
         pool.write(session, put("same", "copied", 1), put("untouched", "copied", 2));
@@ -136,7 +134,6 @@ class MigrationSessionTest {
 
     @Test
     void shouldForgetWhatClientsWroteBeforeARollback() {
-        pool.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.CUTOVER_TRACKING.since()));
         MigrationSession first = pool.start(Primary.TARGET, true);
         pool.await(first.cutOver(NOW_MILLIS));
         pool.put("a", "client");

@@ -93,7 +93,7 @@ class ExportFilesTest {
         assertFails(this::open, SourceException.Kind.EXPORT_UNUSABLE, "exportTime");
 
         assertFails(
-                () -> ExportFiles.open(stores, () -> MODEL, "b", FOLDER),
+                () -> ExportFiles.open(stores, MODEL, "b", FOLDER),
                 SourceException.Kind.EXPORT_UNUSABLE,
                 "manifestKey must name");
     }
@@ -115,7 +115,7 @@ class ExportFilesTest {
     }
 
     private SourceExport open() {
-        return ExportFiles.open(stores, () -> MODEL, "b", SUMMARY);
+        return ExportFiles.open(stores, MODEL, "b", SUMMARY);
     }
 
     private List<Item> read(long skipped) {

@@ -26,17 +26,6 @@ class AntiEntropyCodecTest {
     }
 
     @Test
-    void shouldKeepTheBytesOfRequests() {
-        expect(new AntiEntropyQuery.Sum("t", "id", 300, null, false), "010101740269" + "64ac0200");
-        expect(new AntiEntropyQuery.Sum("t", "id", 300, PLACE, false), "010101740269" + "64ac02010201" + "02");
-        ItemVersionSummary item = new ItemVersionSummary(PLACE, new VersionTimestamp(300, 1, "a"), true);
-        ItemVersionSummary deletion = new ItemVersionSummary(PLACE, VersionTimestamp.FIRST, false);
-        expect(
-                new AntiEntropyQuery.Find("t", "id", List.of(item, deletion), false),
-                "010201740269" + "64020201" + "02ac0201016101" + "020102" + "00000000");
-    }
-
-    @Test
     void shouldKeepTheBytesOfResponses() {
         SliceDigests slices = new SliceDigests();
         slices.add(PLACE, new VersionTimestamp(300, 1, "a"));
@@ -60,9 +49,10 @@ class AntiEntropyCodecTest {
         AntiEntropyQuery.Missing response =
                 new AntiEntropyQuery.Missing(List.of(7), List.of(new AntiEntropyQuery.Conflict(3, digest)));
 
-        expect(new AntiEntropyQuery.Sum("t", "id", 300, null, true), "0150" + "0174026964" + "ac0200");
+        expect(new AntiEntropyQuery.Sum("t", "id", 300, null), "0150" + "0174026964" + "ac0200");
+expect(new AntiEntropyQuery.Sum("t", "id", 300, PLACE), "0150" + "0174026964" + "ac0201020102");
         expect(
-                new AntiEntropyQuery.Find("t", "id", List.of(item), true),
+                new AntiEntropyQuery.Find("t", "id", List.of(item)),
                 "0151" + "0174026964" + "01020102" + "00000001" + "ba7816bf8f01cfeb");
         assertThat(HexFormat.of().formatHex(AntiEntropyCodec.encode(response)))
                 .isEqualTo("0151" + "0107" + "0103" + "ba7816bf8f01cfeb");

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.region.link;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -80,12 +81,14 @@ class RegionLinkTest {
     private RegionTls westernFiles;
     private RegionClient client;
 
+    private volatile int eastVersion = PoolVersion.PREVIOUS;
+
     /** The east region's request handler. */
     private final RegionHost host = new RegionHost() {
         @Override
         public CompletionStage<RegionHandshake> handleHandshake(RegionHandshake handshake) {
             heard.add(handshake);
-            return CompletableFuture.completedFuture(new RegionHandshake(EAST, 8, handshake.tables()));
+            return CompletableFuture.completedFuture(new RegionHandshake(EAST, 8, handshake.tables(), eastVersion));
         }
 
         @Override
@@ -185,7 +188,15 @@ class RegionLinkTest {
                                                 VersionTimestamp.FIRST,
                                                 new TreeMap<>(Map.of("index/a", new VersionTimestamp(5, 6, WEST)))),
                                         "spec.timeToLive is managed by argocd")),
-                        new SharedTable("new", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)));
+                        new SharedTable("new", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)), PoolVersion.NEWEST);
+    }
+
+    @Test
+    void shouldRejectTheResponseOfAPoolThatIsOlderThanThePreviousRelease() {
+        eastVersion = PoolVersion.PREVIOUS - 1;
+
+        assertThatThrownBy(() -> get(client.exchangeHandshake(EAST, handshake())))
+                .hasMessageContaining("the pool in " + EAST + " has a version below 15; upgrade it");
     }
 
     @Test
@@ -196,7 +207,7 @@ class RegionLinkTest {
         RegionHandshake response = get(client.exchangeHandshake(EAST, handshake()));
 
         assertThat(heard).containsExactly(handshake());
-        assertThat(response).isEqualTo(new RegionHandshake(EAST, 8, handshake().tables()));
+        assertThat(response).isEqualTo(new RegionHandshake(EAST, 8, handshake().tables(), eastVersion));
     }
 
     @Test
@@ -231,7 +242,7 @@ class RegionLinkTest {
 
     @Test
     void shouldSendAntiEntropyQueries() {
-        AntiEntropyQuery question = new AntiEntropyQuery.Sum("orders", "id-2", 7, null, true);
+        AntiEntropyQuery question = new AntiEntropyQuery.Sum("orders", "id-2", 7, null);
 
         assertThat(get(client.compare(EAST, question))).isEqualTo(new AntiEntropyQuery.Missing(List.of(3), List.of()));
         assertThat(heard).containsExactly(WEST, question);

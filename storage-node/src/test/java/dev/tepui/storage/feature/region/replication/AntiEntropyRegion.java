@@ -30,7 +30,6 @@ import dev.tepui.storage.simulation.MachineGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
@@ -46,9 +45,6 @@ final class AntiEntropyRegion implements RegionLink, Waiter {
 
     long clock;
     boolean isCut;
-
-    /** Whether both pools have a version that compares content. */
-    boolean hasDigests = true;
 
     private final String region;
     private Table table;
@@ -127,10 +123,9 @@ final class AntiEntropyRegion implements RegionLink, Waiter {
 
     VersionTimestamp stamp(String id) {
         KeyCodec.Key key = key(id);
-        Read read = new Read.GetStamps(table.number(), List.of(key.position()));
-        return ((ReadReply.StampsAre) await(groups.read(groups.groupOf(key.hash()), read, true)))
-                .stamps()
-                .getFirst();
+        Read read = new Read.GetDigests(table.number(), List.of(key.position()));
+        return ((ReadReply.PlacesAre) await(groups.read(groups.groupOf(key.hash()), read, true)))
+                .places().stream().map(ReadReply.StampedPlace::stamp).findFirst().orElse(null);
     }
 
     /** Returns the keys of the changes to be replicated to other regions. */
@@ -151,7 +146,7 @@ final class AntiEntropyRegion implements RegionLink, Waiter {
 
     Map<String, Long> compare(long beforeMillis) {
         return new AntiEntropyRun(
-                        new AntiEntropyRun.Parts(groups, this, this, hasDigests ? Set.of(other.region) : Set.of()),
+                        groups, this, this,
                         table,
                         beforeMillis)
                 .run(table.consumers().replicas().joined());

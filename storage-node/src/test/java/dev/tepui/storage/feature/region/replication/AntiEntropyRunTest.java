@@ -107,20 +107,6 @@ class AntiEntropyRunTest {
     }
 
     @Test
-    void shouldCompareOnlyStampsWithAnOlderRelease() {
-        here.hasDigests = false;
-        here.put("lost", stamp(1_000));
-
-        assertThat(missing()).isEqualTo(1);
-
-        assertThat(sentAgain()).containsExactly("lost");
-        assertThat(here.asked).noneMatch(question -> switch (question) {
-            case AntiEntropyQuery.Sum sum -> sum.withContent();
-            case AntiEntropyQuery.Find find -> find.withContent();
-        });
-    }
-
-    @Test
     void shouldResendDeletionsOnlyWhereTheItemStillExists() {
         here.delete("k1", stamp(1_000));
         here.delete("never", stamp(1_000));
@@ -174,7 +160,7 @@ class AntiEntropyRunTest {
 
     @Test
     void shouldRejectARegionThatTheTableDoesNotList() {
-        AntiEntropyQuery question = new AntiEntropyQuery.Sum(AntiEntropyRegion.TABLE, there.id(), NOON, null, true);
+        AntiEntropyQuery question = new AntiEntropyQuery.Sum(AntiEntropyRegion.TABLE, there.id(), NOON, null);
 
         assertThatThrownBy(() -> there.respond("ap-south-1", question))
                 .hasMessage("table orders does not list ap-south-1 as a replica");

@@ -1,7 +1,6 @@
 package dev.tepui.storage.feature.region.replication;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.VersioningSettings;
 import dev.tepui.storage.model.table.Table;
@@ -36,7 +35,6 @@ final class JoinSimulation {
     private final Map<String, Map<String, Long>> heardAt = new HashMap<>();
     private final Set<Set<String>> cut = new HashSet<>();
     private final Set<String> unknownPeers = new HashSet<>();
-    private final Map<String, Integer> poolVersions = new HashMap<>();
 
     /** The regions whose groups currently send nothing. */
     private final Set<String> slow = new HashSet<>();
@@ -124,11 +122,6 @@ final class JoinSimulation {
     /** Removes the region from every pool's peers. */
     void removePeer(String region) {
         unknownPeers.add(region);
-    }
-
-    /** Sets the pool version that a region announces. */
-    void announce(String region, int poolVersion) {
-        poolVersions.put(region, poolVersion);
     }
 
     void mend() {
@@ -230,14 +223,9 @@ final class JoinSimulation {
             RegionHandshake reported = last.get(other);
             others.put(
                     other,
-                    new RemoteReplicaView(
-                            true,
-                            reported != null,
-                            reported == null
+                    new RemoteReplicaView(true, reported != null, reported == null
                                     ? null
-                                    : reported.tables().stream().findFirst().orElse(null),
-                            nowMillis - since,
-                            poolVersions.getOrDefault(other, PoolVersion.NEWEST)));
+                                    : reported.tables().stream().findFirst().orElse(null), nowMillis - since));
         }
         return others;
     }

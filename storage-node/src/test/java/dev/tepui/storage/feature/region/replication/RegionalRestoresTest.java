@@ -9,7 +9,6 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.RestoreCommands.RestoreAction;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
@@ -79,7 +78,7 @@ class RegionalRestoresTest {
     }
 
     private static Map<String, RemoteReplicaView> east(String id, String westId, long silentMillis) {
-        return Map.of(EAST, new RemoteReplicaView(true, true, eastTable(id, westId), silentMillis, PoolVersion.NEWEST));
+        return Map.of(EAST, new RemoteReplicaView(true, true, eastTable(id, westId), silentMillis));
     }
 
     private static SharedRestore staging(String requestedFor, boolean isReady) {
@@ -100,7 +99,7 @@ class RegionalRestoresTest {
                 new Catalogue.Settings(SweepSettings.STANDARD, Quotas.UNLIMITED, Tenants.NONE),
                 AttributeListRegistry.NONE,
                 null,
-                PoolFeature.DISASTER_RECOVERY.since(),
+                PoolVersion.PREVIOUS,
                 null,
                 new TreeMap<>(staged == null ? Map.of() : Map.of("2", staged)),
                 new TreeMap<>());

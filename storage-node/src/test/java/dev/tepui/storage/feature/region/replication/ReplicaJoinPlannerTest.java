@@ -2,7 +2,6 @@ package dev.tepui.storage.feature.region.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableReplica;
@@ -158,23 +157,6 @@ class ReplicaJoinPlannerTest {
         assertThat(world.isAlone(EUROPE)).isTrue();
         assertThat(world.table(EUROPE).status()).isEqualTo(Table.Status.CREATING);
         assertThat(world.replica(WEST, EUROPE).status()).isEqualTo(Status.CREATION_FAILED);
-    }
-
-    @Test
-    void shouldJoinARestoredTableOnlyWithAnUpgradedRegion() {
-        joinTwo();
-        world.announce(EAST, 0);
-        world.restore(WEST, List.of(EAST));
-        world.rounds(10);
-
-        assertThat(world.replica(WEST, EAST).isJoined()).isFalse();
-        assertThat(world.replica(WEST, EAST).reason()).endsWith("upgrade that region first");
-        assertThat(world.table(WEST).status()).isEqualTo(Table.Status.CREATING);
-
-        world.announce(EAST, PoolFeature.DISASTER_RECOVERY.since());
-        world.rounds(10);
-
-        assertThat(world.table(WEST).status()).isEqualTo(Table.Status.ACTIVE);
     }
 
     @Test

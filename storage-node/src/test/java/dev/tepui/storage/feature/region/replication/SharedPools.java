@@ -1,5 +1,7 @@
 package dev.tepui.storage.feature.region.replication;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
+import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -42,7 +44,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Pools of several regions in one process, on one thread and in virtual time. Messages between them are method calls.
@@ -138,24 +139,12 @@ final class SharedPools {
             Operations.Environment plain = pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES);
             operations = new Operations(
                     MODEL,
-                    new Operations.Environment(
-                            plain.tables(),
-                            plain.groups(),
-                            plain.transactions(),
-                            plain.conflicts(),
-                            plain.provisioning(),
-                            new TableEncryption(name, false),
-                            plain.collectionMaxBytes(),
-                            plain.poolTime(),
-                            plain.poolVersion(),
-                            plain.capacities(),
-                            plain.keyCounters(),
-                            new Operations.Regions(this, new RealTime())));
+                    new Operations.Environment(plain.tables(), plain.groups(), plain.transactions(), plain.conflicts(), plain.provisioning(), new TableEncryption(name, false, null), plain.collectionMaxBytes(), plain.poolTime(), plain.capacities(), plain.keyCounters(), new Operations.Regions(this, new RealTime())));
             responses = new RegionRequestHandler(
                     name,
                     pool,
                     pool,
-                    () -> DEFINITIONS,
+                    DEFINITIONS,
                     FakePoolTime.of(pool::nowMillis),
                     new AntiEntropyResponder(pool, pool::current, Runnable::run),
                     new FinalReplicationStep(pool, this::isReachable, pool::nowMillis, time, 0));
@@ -172,8 +161,8 @@ final class SharedPools {
                     new Random(1),
                     RegionObserver.NONE));
             deliveries = new DeliveryScheduler(
-                    new DeliveryScheduler.Parts(pool, new BackgroundRunner(time), Runnable::run, DeliveryObserver.NONE),
-                    new DeliveryScheduler.Scope(pool::current, sending::of, group -> true));
+                    new DeliveryScheduler.Parts(pool, new BackgroundRunner(time, new BackgroundBudget(time, 1)), Runnable::run, DeliveryObserver.NONE),
+                    new DeliveryScheduler.Scope(pool::current, sending::of, group -> true, group -> new AssumedLeadership(group, any -> true)));
             deliveries.start();
             new RegionBacklogLimiter(pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS)
                     .start();
@@ -186,7 +175,7 @@ final class SharedPools {
                             () -> true,
                             FakePoolTime.of(pool::nowMillis),
                             time,
-                            new SharedSettingsSync(() -> DEFINITIONS, pool::current, pool, time))
+                            new SharedSettingsSync(DEFINITIONS, pool::current, pool, time))
                     .start();
         }
 
@@ -211,7 +200,7 @@ final class SharedPools {
         Map<String, Long> compare(String name, Runnable meanwhile) {
             Table table = pool.current().get(name);
             return new AntiEntropyRun(
-                            new AntiEntropyRun.Parts(pool, this, new Patience(pool, meanwhile), regions.keySet()),
+                            pool, this, new Patience(pool, meanwhile),
                             table,
                             pool.nowMillis() + 1)
                     .run(table.consumers().replicas().joined().stream()
@@ -222,10 +211,7 @@ final class SharedPools {
         /** Calls an operation and returns the response or the error text. */
         String call(String operation, String json) {
             byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-            Operations.Entry entry = StreamSupport.stream(operations.entries().spliterator(), false)
-                    .filter(known -> known.name().equals(operation))
-                    .findFirst()
-                    .orElseThrow();
+            Operations.Entry entry = operations.named(operation);
             Call call = new Call(
                     Caller.ITSELF,
                     RequestReader.read(entry.shape(), body),

@@ -6,19 +6,13 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.pool.PoolFeature;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake.SharedTable;
-import dev.tepui.storage.model.region.VersionTimestamp;
-import dev.tepui.storage.model.table.SharedSettings;
-import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableReplicas;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
-import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -35,22 +29,14 @@ class SharedSettingsSyncTest {
     private static final String EAST = "us-east-1";
     private static final String WEST = "us-west-2";
     private static final String REJECTION = "spec.timeToLive is applied by argocd";
-    private static final VectorIndex INDEX = new VectorIndex(
-            "near",
-            "emb",
-            3,
-            VectorIndex.DistanceFunction.COSINE,
-            List.of(),
-            new TableDefinition.Projection(TableDefinition.ProjectionType.ALL, List.of()));
     private static final TableDefinitionJson DEFINITIONS =
             new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS));
 
     private final VirtualTime time = new VirtualTime();
     private final List<TableChange> asked = new ArrayList<>();
-    private int poolVersion = PoolFeature.FENCES.since();
     private final SharedSettingsSync following = new SharedSettingsSync(
-            () -> DEFINITIONS,
-            () -> new Catalogue(1, new TreeMap<>(), SweepSettings.STANDARD, null, poolVersion),
+            DEFINITIONS,
+            () -> new Catalogue(1, new TreeMap<>()),
             new Rejecting(),
             time);
 
@@ -83,7 +69,7 @@ class SharedSettingsSyncTest {
     void shouldReportSettingsThatTheResourceRejects() {
         JoinSimulation world = joined();
         Table here = world.table(EAST);
-        Table there = changed(world.table(WEST));
+        Table there = expiring(merged(world.table(WEST), Map.of()), 1_764_000_900_000L);
         Map<String, RemoteReplicaView> others = heard(there);
         TableReplicas known = here.consumers().replicas();
 
@@ -92,7 +78,7 @@ class SharedSettingsSyncTest {
         following.follow(behind);
         following.follow(behind);
 
-        assertThat(latest.settings()).isEqualTo(there.consumers().replicas().settings());
+        assertThat(latest.settings().wanted()).isEqualTo(there.consumers().replicas().settings().wanted());
         assertThat(asked).containsExactly(TableChange.of(new TimeToLiveSpecification("expires", true)));
         SharedTable reported = LocalTableAdvertiser.shared(behind);
         assertThat(following.notes(behind, reported, others))
@@ -105,7 +91,6 @@ class SharedSettingsSyncTest {
 
     @Test
     void shouldReportAConflictingManifestInBothRegionsUntilItIsCorrected() {
-        poolVersion = PoolVersion.NEWEST;
         JoinSimulation world = joined();
         Table here = merged(world.table(EAST), Map.of());
         Table there = expiring(merged(world.table(WEST), Map.of()), 1_764_000_900_000L);
@@ -130,31 +115,19 @@ class SharedSettingsSyncTest {
     }
 
     @Test
-    void shouldExchangeSettingsWithARegionOfAnOlderRelease() {
+    void shouldTakeTheSettingsOfANewReplicaOnceItHasGivenThemVersions() {
         JoinSimulation world = joined();
-        Table older = changed(world.table(WEST));
-        poolVersion = PoolVersion.NEWEST;
+        Table here = merged(world.table(EAST), Map.of());
+        Table there = expiring(world.table(WEST), 1_764_000_900_000L);
+        assertThat(merged(here, heard(there))).isEqualTo(here);
 
-        Table newer = expiring(merged(world.table(EAST), heard(older)), 1_764_000_901_000L);
-        assertThat(wanted(newer)).isEqualTo(wanted(older));
-        newer = newer.with(newer.definition().withVectorIndexes(List.of(INDEX)), 1_764_000_902_000L, 100);
-        newer = merged(newer, heard(older));
-        poolVersion = PoolFeature.FENCES.since();
-        older = merged(older, heardFromEast(newer));
+        following.follow(merged(here, heard(merged(there, Map.of()))));
 
-        assertThat(older.consumers().replicas().settings().versions()).isNull();
-        assertThat(wanted(older).definition().vectorIndexes()).containsExactly(INDEX);
-        assertThat(wanted(older).definition().timeToLiveAttribute()).isEqualTo("expires");
-        poolVersion = PoolVersion.NEWEST;
-        assertThat(merged(newer, heard(older))).isEqualTo(newer);
+        assertThat(asked).containsExactly(TableChange.of(new TimeToLiveSpecification("expires", true)));
     }
 
     private Table merged(Table table, Map<String, RemoteReplicaView> others) {
         return table.withStored(following.latest(table.id(), table.consumers().replicas(), others));
-    }
-
-    private static SharedSettings wanted(Table table) {
-        return table.consumers().replicas().settings().wanted();
     }
 
     private static Table expiring(Table table, long nowMillis) {
@@ -164,7 +137,7 @@ class SharedSettingsSyncTest {
 
     private static Map<String, RemoteReplicaView> heardFromEast(Table table) {
         return Map.of(
-                EAST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(table), 0, PoolVersion.NEWEST));
+                EAST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(table), 0));
     }
 
     private static JoinSimulation joined() {
@@ -177,63 +150,7 @@ class SharedSettingsSyncTest {
 
     private static Map<String, RemoteReplicaView> heard(Table there) {
         return Map.of(
-                WEST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(there), 0, PoolVersion.NEWEST));
+                WEST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(there), 0));
     }
 
-    /** A member of an older version would stop on a command with vector indexes. */
-    @Test
-    void shouldNotAdoptVectorIndexesBeforeAllMembersSupportThem() {
-        JoinSimulation world = joined();
-        Table here = world.table(EAST);
-        Table there = world.table(WEST);
-        Table indexed = there.with(there.definition().withVectorIndexes(List.of(INDEX)), 1_764_000_900_000L, 100);
-        poolVersion = PoolFeature.DAX.since();
-
-        assertThat(following.latest(here.id(), here.consumers().replicas(), heard(indexed)))
-                .isEqualTo(here.consumers().replicas());
-        assertThat(following.notes(here, LocalTableAdvertiser.shared(here), heard(indexed)))
-                .isEqualTo(Map.of(WEST, "That region has settings that this region does not support"));
-
-        poolVersion = PoolFeature.VECTOR_INDEXES.since();
-        assertThat(following
-                        .latest(here.id(), here.consumers().replicas(), heard(indexed))
-                        .settings())
-                .isEqualTo(indexed.consumers().replicas().settings());
-    }
-
-    /** That region gets them automatically once its own members support them. */
-    @Test
-    void shouldKeepVectorIndexesWhenAnOlderRegionChangesOtherSettings() {
-        JoinSimulation world = joined();
-        Table here = world.table(EAST);
-        Table indexed = here.with(here.definition().withVectorIndexes(List.of(INDEX)), 1_764_000_800_000L, 100);
-        Table there = changed(world.table(WEST));
-
-        TableReplicas latest = following.latest(here.id(), indexed.consumers().replicas(), heard(there));
-        Table behind = indexed.withStored(latest)
-                .withConsumersSettled(indexed.consumers().version());
-        following.follow(behind);
-
-        assertThat(asked).containsExactly(TableChange.of(new TimeToLiveSpecification("expires", true)));
-        assertThat(latest.settings().stamp())
-                .isEqualTo(there.consumers().replicas().settings().stamp());
-        TableReplicas later = following.latest(
-                there.id(),
-                there.consumers().replicas(),
-                Map.of(
-                        EAST,
-                        new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(behind), 0, PoolVersion.NEWEST)));
-        assertThat(later.settings()).isEqualTo(latest.settings());
-    }
-
-    /** Returns the table after a client in the other region has enabled time to live. */
-    private static Table changed(Table table) {
-        TableDefinition after =
-                TableChange.of(new TimeToLiveSpecification("expires", true)).applyTo(table.definition());
-        Table changed = table.with(after, 1_764_000_900_000L, 100);
-        assertThat(changed.consumers().replicas().settings())
-                .isEqualTo(new TableReplicas.Settings(
-                        new VersionTimestamp(1_764_000_900_000L, 0, WEST), SharedSettings.of(after)));
-        return changed;
-    }
 }

@@ -242,7 +242,7 @@ class HttpDestinationsTest {
                 "shop",
                 new StreamSink.Endpoint(new SinkTarget.Http(target, format), 30, url, "own", "letters"),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES, false),
                 new StreamSink.RetryPolicy(1, StreamSink.UNLIMITED, format == Format.LAMBDA, false));
         DeliveryMetrics metrics = new DeliveryMetrics(new CollectorRegistry(), () -> 0);
         return new OpenSink(

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.sink.consumer;
 
+import dev.tepui.storage.model.item.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.sink.destination.SendOutcome;
@@ -65,6 +66,6 @@ class HttpOutcomesTest {
     }
 
     private static SendOutcome outcome(int status, String retryAfter) {
-        return HttpOutcomes.of(new Poster.Response(status, retryAfter), NOW);
+        return HttpOutcomes.of(new Poster.Response(status, retryAfter, null, new Bytes(new byte[0])), NOW);
     }
 }

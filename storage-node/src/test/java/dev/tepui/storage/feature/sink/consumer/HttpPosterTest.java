@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.sink.consumer;
 
+import dev.tepui.storage.model.item.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +61,7 @@ class HttpPosterTest {
     @Test
     void shouldPostAndKeepItsConnection() {
         for (int i = 0; i < 5; i++) {
-            assertThat(post(5_000).join()).isEqualTo(new Poster.Response(200, null));
+            assertThat(post(5_000).join()).isEqualTo(new Poster.Response(200, null, null, new Bytes(new byte[0])));
         }
         assertThat(bodies).hasSize(5).containsOnly("application/cloudevents-batch+json [1]");
         assertThat(connections).hasValue(1);

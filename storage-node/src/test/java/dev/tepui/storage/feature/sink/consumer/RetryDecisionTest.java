@@ -77,7 +77,7 @@ class RetryDecisionTest {
                 "shop",
                 new StreamSink.Endpoint("http://shop", 10, deadLetterUrl),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.NEW_AND_OLD_IMAGES, false),
                 new StreamSink.RetryPolicy(retryAttempts, -1));
     }
 }

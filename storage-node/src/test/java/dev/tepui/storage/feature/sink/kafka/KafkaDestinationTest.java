@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.sink.kafka;
 
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static dev.tepui.storage.feature.sink.kafka.Orders.change;
 import static dev.tepui.storage.feature.sink.kafka.Orders.item;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +38,7 @@ class KafkaDestinationTest {
             "events",
             new StreamSink.Endpoint(Orders.target(Kafka.Format.DYNAMODB), 10, null, "login", null),
             100,
-            new StreamSink.Selection(Set.of(Change.Kind.values()), ViewType.NEW_AND_OLD_IMAGES),
+            new StreamSink.Selection(Set.of(Change.Kind.values()), ViewType.NEW_AND_OLD_IMAGES, false),
             new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED));
 
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -46,7 +47,7 @@ class KafkaDestinationTest {
     private final Map<String, Map<String, String>> secrets = new ConcurrentHashMap<>(Map.of("login", Map.of()));
     private final FakeLeadership leader = new FakeLeadership();
     private final KafkaDestination destination = new KafkaDestination(
-            new KafkaDestinations(new BackgroundRunner(new RealTime()), secrets::get, "r", FakePoolTime.of(() -> 0)),
+            new KafkaDestinations(new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)), secrets::get, "r", FakePoolTime.of(() -> 0)),
             Orders.TABLE,
             SINK,
             settings -> {

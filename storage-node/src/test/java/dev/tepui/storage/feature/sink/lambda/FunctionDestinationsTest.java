@@ -24,7 +24,7 @@ class FunctionDestinationsTest {
                 "handler",
                 new StreamSink.Endpoint(new SinkTarget.Function("handler"), 1, null, "token", null),
                 100,
-                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY),
+                new StreamSink.Selection(EnumSet.allOf(Change.Kind.class), ViewType.KEYS_ONLY, false),
                 new StreamSink.RetryPolicy(StreamSink.UNLIMITED, StreamSink.UNLIMITED));
         Destination destination = new FunctionDestinations(null, tokens("OrdersV2"), "eu-test-1")
                 .open(LambdaRecordsTest.ORDERS, new TableSink(sink, 1, TableSink.Status.ACTIVE));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LambdaResponseTest {
     private static final List<Change> SENT = Stream.of(7, 8, 12)
             .map(index ->
-                    new Change(new Position(index, 0), 0, Change.Kind.INSERT, Change.Cause.CLIENT, 0, null, null, null))
+                    new Change(new Position(index, 0), 0, Change.Kind.INSERT, Change.Cause.CLIENT, 0, null, null, null, 0))
             .toList();
 
     @ParameterizedTest

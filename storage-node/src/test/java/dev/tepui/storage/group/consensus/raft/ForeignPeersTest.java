@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.consensus.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,12 +17,9 @@ import com.google.protobuf.Message;
 import dev.tepui.storage.group.consensus.Messenger.NotSentException;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.consensus.raft.jraft.PeerIds;
-import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
 import dev.tepui.storage.group.consensus.raft.transport.Envelope;
-import dev.tepui.storage.group.consensus.raft.transport.HandshakeVerifier;
 import dev.tepui.storage.group.consensus.raft.transport.OutboundConnection;
 import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +81,7 @@ class ForeignPeersTest {
 
     @Test
     void shouldSendNothingToANodeOfAnotherPool() throws Exception {
-        PoolIdentity other = new PoolIdentity("pool", () -> "another id", () -> PoolVersion.NEWEST);
+        PoolIdentity other = new PoolIdentity("pool", () -> "another id");
         Pool.Member unknownPeer = replaceByForeignPeer(other);
         try {
             Replica replica = unknownPeer.replica(0);
@@ -227,36 +223,6 @@ class ForeignPeersTest {
                         .setCount(1)
                         .setOffset(0)
                         .build());
-    }
-
-    /** Members of the first version treat a handshake as an unknown message type. */
-    @Test
-    void shouldTalkToFirstVersionMembersWhileTheyMayExist() throws Exception {
-        AtomicInteger version = new AtomicInteger(PoolVersion.FIRST);
-        PoolIdentity identity = new PoolIdentity("pool", () -> "pool-id", version::get);
-        Pool.Member sender = pool.members.getFirst();
-        pool.kill(sender);
-        sender.pool = identity;
-        pool.start(sender, pool.addresses());
-        pool.kill(left);
-        RaftSettings settings = RaftSettings.of(directory, left.ip(), left.ip(), left.port);
-        HandshakeVerifier any = new HandshakeVerifier(identity, left.address, 1);
-        try (RaftPort old = new RaftPort(
-                settings,
-                any,
-                (envelope, context) -> context.sendResponse(
-                        envelope.kind() == Envelope.REQUEST
-                                ? new Envelope(Envelope.REPLY, envelope.payload())
-                                : new Envelope(Envelope.REJECTED, "unknown kind of message 6".getBytes(UTF_8))))) {
-            assertThat(old.endpoint()).isNotNull();
-            assertThat(send(sender, left.address, new byte[] {1})).containsExactly(1);
-
-            version.set(2);
-
-            assertThatThrownBy(() -> send(sender, left.address, new byte[] {1}))
-                    .hasCauseInstanceOf(NotSentException.class)
-                    .hasMessageContaining("unknown kind of message 6");
-        }
     }
 
     @Test

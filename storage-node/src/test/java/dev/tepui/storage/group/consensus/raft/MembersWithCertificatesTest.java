@@ -8,7 +8,6 @@ import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.raft.transport.MemberConnections;
 import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.testing.IntegrationTest;
 import java.io.IOException;
@@ -60,7 +59,7 @@ class MembersWithCertificatesTest {
     private void certify(Pool.Member member) {
         NodeTls own = new NodeTls(new NodeTls.Locations(null, files, null), member.ip());
         tls.put(member, own);
-        member.pool = new PoolIdentity("pool", () -> "pool-id", () -> PoolVersion.NEWEST, own.members());
+        member.pool = new PoolIdentity("pool", () -> "pool-id", own.members());
     }
 
     private void startWithCertificates() {
@@ -155,7 +154,7 @@ class MembersWithCertificatesTest {
         Path own = directory.resolve("stranger");
         wrong.write(own, TestCa.bundle(ca, other));
         NodeTls theirs = new NodeTls(new NodeTls.Locations(null, own, null), name);
-        unknownPeer.pool = new PoolIdentity("pool", () -> "pool-id", () -> PoolVersion.NEWEST, theirs.members());
+        unknownPeer.pool = new PoolIdentity("pool", () -> "pool-id", theirs.members());
         pool.start(unknownPeer, pool.addresses());
         Pool.Member member = pool.leader(0);
         assertThat(member).isNotSameAs(unknownPeer);

@@ -9,7 +9,6 @@ import dev.tepui.storage.group.consensus.raft.jraft.RaftSettings;
 import dev.tepui.storage.group.consensus.raft.log.FailingLog;
 import dev.tepui.storage.group.consensus.raft.transport.PoolIdentity;
 import dev.tepui.storage.group.store.memory.MemoryStore;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.task.DirectoryTrees;
 import dev.tepui.testing.Ports;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import java.util.stream.IntStream;
 
 /** A pool of members in this process, each on its own loopback address, with stores in memory. */
 public final class Pool implements AutoCloseable {
-    public static final PoolIdentity IDENTITY = new PoolIdentity("pool", () -> "pool-id", () -> PoolVersion.NEWEST);
+    public static final PoolIdentity IDENTITY = new PoolIdentity("pool", () -> "pool-id");
 
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 

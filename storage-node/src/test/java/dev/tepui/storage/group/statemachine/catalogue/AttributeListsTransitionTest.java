@@ -116,8 +116,8 @@ class AttributeListsTransitionTest {
             Command command = command(random);
             UUID id = new UUID(random.nextLong(), random.nextLong());
             log.add(new StateMachine.Entry(
-                    index, 1, CommandCodec.encode(new Request(id, index - 1, 1_000L + index, command))));
-            Reply reply = group.apply(new Request(id, index - 1, 1_000L + index, command));
+                    index, 1, CommandCodec.encode(new Request(id, index - 1, 1_000L + index, null, command))));
+            Reply reply = group.apply(new Request(id, index - 1, 1_000L + index, null, command));
             if (reply instanceof Reply.Rejected rejected) {
                 rejections.add(rejected.kind());
             } else if (command instanceof Command.KeepAttributeList keep

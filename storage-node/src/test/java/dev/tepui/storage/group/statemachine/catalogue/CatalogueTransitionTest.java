@@ -69,9 +69,9 @@ class CatalogueTransitionTest {
     @Test
     void shouldRejectANameThatAnotherResourceOwns() {
         declare("orders", "resource", "id");
-        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), "other", "id2", 1)))
+        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, "other", "id2", 1)))
                 .isEqualTo(new Reply.Rejected(Kind.RESOURCE_IN_USE, "Table already exists: orders"));
-        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, "id3", 1)))
+        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, null, "id3", 1)))
                 .isEqualTo(new Reply.Rejected(Kind.RESOURCE_IN_USE, "Table already exists: orders"));
     }
 
@@ -80,7 +80,7 @@ class CatalogueTransitionTest {
     void shouldLetAResourceAdoptATableByItsId() {
         Table before = declare("orders", "resource", "id");
 
-        Reply taken = group.apply(new Command.DeclareTable(Machines.definition("orders", true), "other", "id", 2000));
+        Reply taken = group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "other", "id", 2000));
 
         Table after = ((Reply.TableIs) taken).table();
         assertThat(after.resource()).isEqualTo("other");
@@ -96,7 +96,7 @@ class CatalogueTransitionTest {
     @Test
     void shouldRejectASecondCreateTableWithoutResource() {
         declare("orders", null, "id");
-        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, "id2", 1)))
+        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, null, "id2", 1)))
                 .isEqualTo(new Reply.Rejected(Kind.RESOURCE_IN_USE, "Table already exists: orders"));
         assertThat(declare("orders", null, "id").number())
                 .as("the same table again")
@@ -107,7 +107,7 @@ class CatalogueTransitionTest {
     void shouldChangeOptionsOfTheSameResource() {
         Table created = declare("orders", "resource", "id");
         Reply reply =
-                group.apply(new Command.DeclareTable(Machines.definition("orders", true), "resource", "later", 2000));
+                group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "later", 2000));
         assertThat(reply)
                 .isEqualTo(new Reply.TableIs(new Table(
                         created.number(),
@@ -149,7 +149,7 @@ class CatalogueTransitionTest {
                 null,
                 wanted.options());
         for (TableDefinition other : List.of(otherSchema, otherType)) {
-            Reply reply = group.apply(new Command.DeclareTable(other, "resource", "id", 1));
+            Reply reply = group.apply(new Command.DeclareTable(other, null, "resource", "id", 1));
             assertThat(((Reply.Rejected) reply).kind()).isEqualTo(Kind.VALIDATION);
         }
     }
@@ -160,7 +160,7 @@ class CatalogueTransitionTest {
         TableDefinition indexed =
                 indexed(false, new LocalIndex("idx", "sk", new Projection(ProjectionType.ALL, List.of())));
 
-        Reply reply = group.apply(new Command.DeclareTable(indexed, "resource", "id", 1));
+        Reply reply = group.apply(new Command.DeclareTable(indexed, null, "resource", "id", 1));
 
         assertThat(reply)
                 .isEqualTo(new Reply.Rejected(
@@ -172,7 +172,7 @@ class CatalogueTransitionTest {
     @Test
     void shouldNumberIndexesConsecutivelyAfterTheirTable() {
         LocalIndex index = new LocalIndex("idx", "sk", new Projection(ProjectionType.ALL, List.of()));
-        group.apply(new Command.DeclareTable(indexed(false, index, index), "resource", "id", 1));
+        group.apply(new Command.DeclareTable(indexed(false, index, index), null, "resource", "id", 1));
 
         assertThat(declare("carts", "resource", "id2").number()).isEqualTo(4);
     }
@@ -239,14 +239,14 @@ class CatalogueTransitionTest {
         declare("orders", "resource", "id");
         TableDefinition plain = Machines.definition("orders", false);
         TableDefinition warm = warmed(plain, 15_000);
-        group.apply(new Command.DeclareTable(warm, "resource", "id", 1));
+        group.apply(new Command.DeclareTable(warm, null, "resource", "id", 1));
 
-        group.apply(new Command.DeclareTable(Machines.definition("orders", true), "resource", "id", 1));
+        group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "id", 1));
         Table table = group.machine.catalogue().get("orders");
         assertThat(table.definition().options().simple().deletionProtection()).isTrue();
         assertThat(table.definition().options().warmThroughput()).isEqualTo(new Throughput(15_000, 0));
 
-        Reply reply = group.apply(new Command.DeclareTable(warmed(plain, 14_000), "resource", "id", 1));
+        Reply reply = group.apply(new Command.DeclareTable(warmed(plain, 14_000), null, "resource", "id", 1));
         assertThat(((Reply.Rejected) reply).message()).endsWith("decreasing WarmThroughput is not supported");
     }
 
@@ -297,9 +297,9 @@ class CatalogueTransitionTest {
         LocalIndex first = new LocalIndex("a", "sk", new Projection(ProjectionType.INCLUDE, List.of("x", "y")));
         LocalIndex second = new LocalIndex("b", "sk", new Projection(ProjectionType.ALL, List.of()));
         LocalIndex firstAgain = new LocalIndex("a", "sk", new Projection(ProjectionType.INCLUDE, List.of("y", "x")));
-        group.apply(new Command.DeclareTable(indexed(false, first, second), "resource", "id", 1));
+        group.apply(new Command.DeclareTable(indexed(false, first, second), null, "resource", "id", 1));
 
-        Reply reply = group.apply(new Command.DeclareTable(indexed(true, second, firstAgain), "resource", "id", 2));
+        Reply reply = group.apply(new Command.DeclareTable(indexed(true, second, firstAgain), null, "resource", "id", 2));
 
         TableDefinition changed = ((Reply.TableIs) reply).table().definition();
         assertThat(changed).isEqualTo(indexed(true, first, second));
@@ -331,7 +331,7 @@ class CatalogueTransitionTest {
         Table deleting = ((Reply.TableIs) group.apply(new Command.BeginDeleteTable("orders", "resource"))).table();
         assertThat(deleting.status()).isEqualTo(Table.Status.DELETING);
         assertThat(group.apply(new Command.BeginDeleteTable("orders", null))).isEqualTo(new Reply.TableIs(deleting));
-        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), "resource", "id", 1)))
+        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, "resource", "id", 1)))
                 .isEqualTo(new Reply.Rejected(
                         Kind.RESOURCE_IN_USE,
                         "Attempt to change a resource which is still in use: Table is being deleted: orders"));
@@ -352,7 +352,7 @@ class CatalogueTransitionTest {
 
     @Test
     void shouldProtectFromDeletion() {
-        group.apply(new Command.DeclareTable(Machines.definition("orders", true), "resource", "id", 1));
+        group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "id", 1));
         assertThat(group.apply(new Command.BeginDeleteTable("orders", "resource")))
                 .isEqualTo(new Reply.Rejected(
                         Kind.VALIDATION,
@@ -371,8 +371,7 @@ class CatalogueTransitionTest {
 
     @Test
     void shouldReturnTheSameReplyToARetry() {
-        Request request = new Request(
-                UUID.randomUUID(), 0, 1, new Command.DeclareTable(Machines.definition("orders", false), null, "id", 1));
+        Request request = new Request(UUID.randomUUID(), 0, 1, null, new Command.DeclareTable(Machines.definition("orders", false), null, null, "id", 1));
         Reply first = group.apply(request);
         group.apply(new Command.BeginDeleteTable("orders", null));
         assertThat(group.apply(request)).isEqualTo(first);
@@ -410,14 +409,14 @@ class CatalogueTransitionTest {
         Machines other = new Machines(new GroupStateMachine(Shard.CATALOGUE, new MemoryStore()));
         List<Catalogue> heard = new ArrayList<>();
         other.machine.listen(heard::add);
-        other.apply(new Command.DeclareTable(Machines.definition("stale", false), null, "id", 1));
+        other.apply(new Command.DeclareTable(Machines.definition("stale", false), null, null, "id", 1));
         other.machine.importFrom(directory);
         assertThat(other.machine.catalogue()).isEqualTo(before);
         assertThat(heard.get(heard.size() - 1)).isEqualTo(before);
     }
 
     private Table declare(String name, String resource, String id) {
-        Reply reply = group.apply(new Command.DeclareTable(Machines.definition(name, false), resource, id, 1000));
+        Reply reply = group.apply(new Command.DeclareTable(Machines.definition(name, false), null, resource, id, 1000));
         return ((Reply.TableIs) reply).table();
     }
 }

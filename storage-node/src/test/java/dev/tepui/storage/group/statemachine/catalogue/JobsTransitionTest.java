@@ -32,7 +32,7 @@ class JobsTransitionTest {
     }
 
     private static Command.DeclareTable table(String name, String id) {
-        return new Command.DeclareTable(Machines.definition(name, false), "resource", id, 1000);
+        return new Command.DeclareTable(Machines.definition(name, false), null, "resource", id, 1000);
     }
 
     /** Creates a table and a backup of it. */
@@ -116,7 +116,7 @@ class JobsTransitionTest {
                 .isEqualTo(new Reply.TableIs(loading));
         assertThat(kind(group.apply(new Command.BeginJob(
                         restore("t-3", null),
-                        new Command.DeclareTable(Machines.definition("restored", false), null, "t-3", 1000)))))
+                        new Command.DeclareTable(Machines.definition("restored", false), null, null, "t-3", 1000)))))
                 .isEqualTo(Kind.RESOURCE_IN_USE);
         assertThat(group.machine.catalogue().jobs()).containsOnlyKeys("t-2");
     }

@@ -36,7 +36,7 @@ class SplitTransitionTest {
     }
 
     private Table declare(String name) {
-        Command declare = new Command.DeclareTable(Machines.definition(name, false), null, "id-" + name, 1);
+        Command declare = new Command.DeclareTable(Machines.definition(name, false), null, null, "id-" + name, 1);
         return ((Reply.TableIs) catalogue.apply(declare)).table();
     }
 
@@ -68,7 +68,7 @@ class SplitTransitionTest {
 
         StreamSpecification stream = new StreamSpecification(StreamSpecification.ViewType.KEYS_ONLY);
         Options streamed = Options.NONE.withStream(stream);
-        Command declare = new Command.DeclareTable(Machines.definition("s", streamed), null, "id", 1);
+        Command declare = new Command.DeclareTable(Machines.definition("s", streamed), null, null, "id", 1);
         Table table = ((Reply.TableIs) catalogue.apply(declare)).table();
         assertThat(rejection(catalogue.apply(BEGIN))).isEqualTo(Kind.RESOURCE_IN_USE);
         catalogue.apply(

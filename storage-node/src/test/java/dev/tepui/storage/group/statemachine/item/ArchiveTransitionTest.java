@@ -69,9 +69,9 @@ class ArchiveTransitionTest {
         group.apply(Machines.put(KEY, Machines.item(1)));
         group.apply(new Command.MarkTime(5_000));
         Capture.Spec wish = new Capture.Spec("index", NEW, Capture.Use.DELIVER_ALL);
-        group.apply(new Command.CaptureTable(1, 1, List.of(wish)));
+        group.apply(new Command.CaptureTable(1, 1, List.of(wish), null));
         Bytes place = new Bytes(new byte[] {0, 7, 1});
-        group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(place), null));
+        group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(place), null, Command.RecordItems.UNLIMITED));
 
         assertThat(changes(1)).extracting(Change::afterMillis).containsExactly(5_000L);
     }
@@ -161,7 +161,7 @@ class ArchiveTransitionTest {
         group.apply(new Command.NoteArchived(
                 List.of(progress(1, "one", new Position(1, 0)), progress(1, "two", new Position(1, 0)))));
 
-        group.apply(new Command.CaptureTable(1, 2, List.of(wish("two"))));
+        group.apply(new Command.CaptureTable(1, 2, List.of(wish("two")), null));
         group.apply(new Command.NoteArchived(List.of(progress(1, "one", new Position(2, 0)))));
 
         assertThat(archives(1)).extracting(ArchiveProgress::archive).containsExactly("two");
@@ -225,7 +225,7 @@ class ArchiveTransitionTest {
         ItemKey key = table.key(item);
         Command load = new Command.LoadItems(
                 1, List.of(new Command.LoadedItem(key.hash(), key.key(), IndexedTable.encoded(item))), null);
-        group.apply(new Command.CaptureTable(1, 1, List.of()));
+        group.apply(new Command.CaptureTable(1, 1, List.of(), null));
 
         assertThat(group.apply(load))
                 .isEqualTo(new Reply.Rejected(
@@ -263,7 +263,7 @@ class ArchiveTransitionTest {
     private void archive(int table, String... names) {
         List<Capture.Spec> wishes =
                 Stream.of(names).map(ArchiveTransitionTest::wish).toList();
-        assertThat(group.apply(new Command.CaptureTable(table, 1, wishes))).isEqualTo(new Reply.Done());
+        assertThat(group.apply(new Command.CaptureTable(table, 1, wishes, null))).isEqualTo(new Reply.Done());
     }
 
     private static Capture.Spec wish(String archive) {

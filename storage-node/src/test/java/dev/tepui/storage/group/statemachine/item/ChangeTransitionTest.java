@@ -76,9 +76,9 @@ class ChangeTransitionTest {
         // A request's time is its creation time, see Machines.
         assertThat(changes(1))
                 .containsExactly(
-                        new Change(new Position(2, 0), 2, Kind.INSERT, Cause.CLIENT, 7, KEY.key(), null, ONE),
-                        new Change(new Position(3, 0), 3, Kind.MODIFY, Cause.CLIENT, 7, KEY.key(), ONE, TWO),
-                        new Change(new Position(4, 0), 4, Kind.REMOVE, Cause.CLIENT, 7, KEY.key(), TWO, null));
+                        new Change(new Position(2, 0), 2, Kind.INSERT, Cause.CLIENT, 7, KEY.key(), null, ONE, 0),
+                        new Change(new Position(3, 0), 3, Kind.MODIFY, Cause.CLIENT, 7, KEY.key(), ONE, TWO, 0),
+                        new Change(new Position(4, 0), 4, Kind.REMOVE, Cause.CLIENT, 7, KEY.key(), TWO, null, 0));
     }
 
     @Test
@@ -113,7 +113,7 @@ class ChangeTransitionTest {
     @Test
     void shouldRecordARetriedRequestOnce() {
         capture(1, "stream", BOTH);
-        Request request = new Request(UUID.randomUUID(), 1, 5, Machines.put(KEY, ONE));
+        Request request = new Request(UUID.randomUUID(), 1, 5, null, Machines.put(KEY, ONE));
         group.apply(request);
         group.apply(request);
 
@@ -124,7 +124,7 @@ class ChangeTransitionTest {
     void shouldKeepWhatWasCapturedWhenACaptureEnds() {
         capture(1, "stream", BOTH);
         group.apply(Machines.put(KEY, ONE));
-        group.apply(new Command.CaptureTable(1, 2, List.of()));
+        group.apply(new Command.CaptureTable(1, 2, List.of(), null));
         group.apply(Machines.put(KEY, TWO));
 
         assertThat(changes(1)).hasSize(1);
@@ -179,7 +179,7 @@ class ChangeTransitionTest {
         assertThat(group.machine.respond(new Read.GetChanges(1, Position.START, 10, 1000)))
                 .isEqualTo(new ReadReply.NoSuchTable());
         assertThat(group.machine.respond(new Read.GetCaptures(1))).isEqualTo(new ReadReply.NoSuchTable());
-        assertThat(group.apply(new Command.CaptureTable(1, 9, List.of()))).isEqualTo(new Reply.NoSuchTable());
+        assertThat(group.apply(new Command.CaptureTable(1, 9, List.of(), null))).isEqualTo(new Reply.NoSuchTable());
         try (Cursor cursor = store.scan(Family.CHANGES, new byte[0], new byte[] {-1}, true)) {
             assertThat(cursor.next()).isFalse();
         }
@@ -208,19 +208,19 @@ class ChangeTransitionTest {
         Bytes none = new Bytes(new byte[0]);
         Bytes gone = place(Machines.key(1, 7, 9));
 
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY), gone), gone));
+        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY), gone), gone, Command.RecordItems.UNLIMITED));
         assertThat(progress().recorded()).isEqualTo(gone);
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY)));
-        group.apply(new Command.RecordItems(1, "index", gone, List.of(place(other)), null));
+        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(1, "index", gone, List.of(place(other)), null, Command.RecordItems.UNLIMITED));
 
         assertThat(changes(1))
                 .containsExactly(
-                        new Change(new Position(4, 0), 4, Kind.INSERT, Cause.BACKFILL, 7, KEY.key(), null, ONE),
-                        new Change(new Position(6, 0), 6, Kind.INSERT, Cause.BACKFILL, 8, other.key(), null, TWO));
+                        new Change(new Position(4, 0), 4, Kind.INSERT, Cause.BACKFILL, 7, KEY.key(), null, ONE, 0),
+                        new Change(new Position(6, 0), 6, Kind.INSERT, Cause.BACKFILL, 8, other.key(), null, TWO, 0));
         assertThat(progress().hasAllItems()).isFalse();
         group.apply(new Command.PassChanges(1, "index", Position.endOf(6)));
         assertThat(progress().hasAllItems()).isTrue();
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY)));
+        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
         assertThat(changes(1)).hasSize(2);
     }
 
@@ -243,12 +243,12 @@ class ChangeTransitionTest {
 
         assertThat(group.apply(new Command.PassChanges(1, "index", Position.endOf(1))))
                 .isEqualTo(new Reply.NoSuchTable());
-        assertThat(group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(), null)))
+        assertThat(group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(), null, Command.RecordItems.UNLIMITED)))
                 .isEqualTo(new Reply.NoSuchTable());
     }
 
     private void wish(Capture.Spec wish) {
-        assertThat(group.apply(new Command.CaptureTable(1, 1, List.of(wish)))).isEqualTo(new Reply.Done());
+        assertThat(group.apply(new Command.CaptureTable(1, 1, List.of(wish), null))).isEqualTo(new Reply.Done());
     }
 
     private Progress progress() {
@@ -260,8 +260,7 @@ class ChangeTransitionTest {
     }
 
     private void capture(long version, String name, Images images) {
-        assertThat(group.apply(new Command.CaptureTable(
-                        1, version, List.of(new Capture.Spec(name, images, Capture.Use.READ)))))
+        assertThat(group.apply(new Command.CaptureTable(1, version, List.of(new Capture.Spec(name, images, Capture.Use.READ)), null)))
                 .isEqualTo(new Reply.Done());
     }
 

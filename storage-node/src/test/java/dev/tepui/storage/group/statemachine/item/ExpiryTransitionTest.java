@@ -91,11 +91,11 @@ class ExpiryTransitionTest {
 
         // The item's state when the command is applied is what counts.
         group.apply(Machines.put(KEY, expiring(NOW + 5)));
-        group.apply(new Command.IndexExpiries(1, 1, List.of(position(KEY)), position(KEY)));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(position(KEY)), position(KEY), null));
         assertThat(due(NOW + 5)).containsExactly(position(KEY));
         assertThat(known().state().indexing()).isEqualTo(new Indexing(false, position(KEY)));
 
-        group.apply(new Command.IndexExpiries(1, 1, List.of(position(OTHER)), null));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(position(OTHER)), null, null));
         assertThat(due(NOW)).containsExactly(position(OTHER));
         assertThat(known().state().indexing()).isEqualTo(Indexing.COMPLETE);
     }
@@ -103,12 +103,12 @@ class ExpiryTransitionTest {
     @Test
     void shouldNotLetAStaleLeaderRewindProgress() {
         set(1, "expires");
-        group.apply(new Command.IndexExpiries(1, 1, List.of(), position(OTHER)));
-        group.apply(new Command.IndexExpiries(1, 1, List.of(), position(KEY)));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(), position(OTHER), null));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(), position(KEY), null));
         assertThat(known().state().indexing().through()).isEqualTo(position(OTHER));
         set(2, "other");
         group.apply(Machines.put(KEY, expiring(NOW)));
-        group.apply(new Command.IndexExpiries(1, 1, List.of(position(KEY)), null));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(position(KEY)), null, null));
         assertThat(known().state().indexing()).isEqualTo(new Indexing(false, null));
         assertThat(due(NOW)).isEmpty();
 
@@ -125,14 +125,13 @@ class ExpiryTransitionTest {
         assertThat(sweep(NOW, KEY)).isEqualTo(new Reply.Swept(0));
         set(3, "expires");
         assertThat(due(NOW)).isEmpty();
-        group.apply(new Command.IndexExpiries(1, 3, List.of(position(KEY)), null));
+        group.apply(new Command.IndexExpiries(1, 3, List.of(position(KEY)), null, null));
         assertThat(due(NOW)).containsExactly(position(KEY));
     }
 
     @Test
     void shouldDeleteExpiredItemsAndRecordTheCause() {
-        group.apply(new Command.CaptureTable(
-                1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ))));
+        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
         set(1, "expires");
         group.apply(Machines.put(KEY, expiring(NOW)));
         group.apply(Machines.put(OTHER, expiring(NOW - 9)));
@@ -149,24 +148,8 @@ class ExpiryTransitionTest {
                 (ReadReply.ChangesAre) group.machine.respond(new Read.GetChanges(1, Position.endOf(4), 10, 1 << 20));
         assertThat(changes.changes())
                 .containsExactly(
-                        new Change(
-                                new Position(5, 0),
-                                NOW * 1_000,
-                                Kind.REMOVE,
-                                Cause.EXPIRY,
-                                7,
-                                KEY.key(),
-                                expiring(NOW),
-                                null),
-                        new Change(
-                                new Position(5, 1),
-                                NOW * 1_000,
-                                Kind.REMOVE,
-                                Cause.EXPIRY,
-                                7,
-                                OTHER.key(),
-                                expiring(NOW - 9),
-                                null));
+                        new Change(new Position(5, 0), NOW * 1_000, Kind.REMOVE, Cause.EXPIRY, 7, KEY.key(), expiring(NOW), null, 0),
+                        new Change(new Position(5, 1), NOW * 1_000, Kind.REMOVE, Cause.EXPIRY, 7, OTHER.key(), expiring(NOW - 9), null, 0));
     }
 
     @Test
@@ -222,7 +205,7 @@ class ExpiryTransitionTest {
         assertThat(keysOf(Family.EXPIRY)).isZero();
         Reply noSuchTable = new Reply.NoSuchTable();
         assertThat(group.apply(new Command.SetTimeToLive(1, 2, "expires"))).isEqualTo(noSuchTable);
-        assertThat(group.apply(new Command.IndexExpiries(1, 1, List.of(), null)))
+        assertThat(group.apply(new Command.IndexExpiries(1, 1, List.of(), null, null)))
                 .isEqualTo(noSuchTable);
         assertThat(sweep(NOW, KEY)).isEqualTo(noSuchTable);
         assertThat(group.machine.respond(new Read.GetExpired(1, 0, NOW, 1))).isEqualTo(new ReadReply.NoSuchTable());

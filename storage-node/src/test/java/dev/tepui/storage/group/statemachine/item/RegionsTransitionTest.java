@@ -1,5 +1,6 @@
 package dev.tepui.storage.group.statemachine.item;
 
+import dev.tepui.storage.model.region.ContentDigest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -75,7 +76,7 @@ class RegionsTransitionTest {
 
     private Reply applyAt(long millis, Command command) {
         long index = group.machine.applied().index();
-        return group.apply(new Request(UUID.randomUUID(), index, millis, command));
+        return group.apply(new Request(UUID.randomUUID(), index, millis, null, command));
     }
 
     private static Bytes place(ItemKey key) {
@@ -125,8 +126,8 @@ class RegionsTransitionTest {
         assertThat(version(group.machine, Machines.key(1, 7, 7))).isNull();
         assertThat(places())
                 .containsExactly(
-                        new StampedPlace(place(KEY), new VersionTimestamp(1_001, 0, "here"), 1_001),
-                        new StampedPlace(place(OTHER), VersionTimestamp.FIRST, 0));
+                        new StampedPlace(place(KEY), new VersionTimestamp(1_001, 0, "here"), 1_001, ContentDigest.NONE),
+                        new StampedPlace(place(OTHER), VersionTimestamp.FIRST, 0, ContentDigest.NONE));
     }
 
     @Test
@@ -242,8 +243,8 @@ class RegionsTransitionTest {
         applyAt(2_000, Machines.delete(OTHER));
         List<Bytes> places = List.of(place(KEY), place(OTHER));
 
-        group.apply(new Command.RecordItems(1, STREAM.name(), BEGINNING, places, null));
-        group.apply(new Command.RecordItems(1, REGION.name(), BEGINNING, places, null));
+        group.apply(new Command.RecordItems(1, STREAM.name(), BEGINNING, places, null, Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(1, REGION.name(), BEGINNING, places, null, Command.RecordItems.UNLIMITED));
         group.apply(new Command.RepeatItems(1, places));
 
         assertThat(changes().subList(1, 6))
@@ -268,7 +269,7 @@ class RegionsTransitionTest {
         assertThat(places()).hasSize(2);
         group.apply(new Command.ForgetStamps(1, places, 2_001));
 
-        assertThat(places()).containsExactly(new StampedPlace(place(KEY), new VersionTimestamp(1_000, 0, "here"), 0));
+        assertThat(places()).containsExactly(new StampedPlace(place(KEY), new VersionTimestamp(1_000, 0, "here"), 0, ContentDigest.NONE));
     }
 
     @Test
@@ -283,7 +284,7 @@ class RegionsTransitionTest {
 
         assertThat(group.machine.respond(new Read.GetPlaces(1, first.lastPlace(), 2)))
                 .isEqualTo(new ReadReply.PlacesAre(
-                        List.of(new StampedPlace(place(OTHER), VersionTimestamp.FIRST, 0)), null));
+                        List.of(new StampedPlace(place(OTHER), VersionTimestamp.FIRST, 0, ContentDigest.NONE)), null));
     }
 
     @Test
@@ -302,7 +303,7 @@ class RegionsTransitionTest {
                 .isEqualTo(new ReadReply.Moved(1));
         assertThat(places()).extracting(StampedPlace::place).containsExactly(place(KEY));
         assertThat(version(child.machine, OTHER).stamp()).isEqualTo(new VersionTimestamp(2_000, 0, "here"));
-        child.apply(new Request(new UUID(3, 3), 5, 1_500, Machines.put(OTHER, TWO)));
+        child.apply(new Request(new UUID(3, 3), 5, 1_500, null, Machines.put(OTHER, TWO)));
 
         assertThat(version(child.machine, OTHER).stamp()).isEqualTo(new VersionTimestamp(2_000, 1, "here"));
     }
@@ -337,7 +338,7 @@ class RegionsTransitionTest {
     void shouldStopVersioningWhenNoOtherRegionRemains() {
         share(REGION);
         applyAt(1_000, Machines.put(KEY, ONE));
-        group.apply(new Command.CaptureTable(1, 2, List.of(STREAM)));
+        group.apply(new Command.CaptureTable(1, 2, List.of(STREAM), null));
         group.apply(new Command.DropTable(STAMPING.number(), 1));
         // A late command with an older version.
         group.apply(new Command.CaptureTable(1, 1, List.of(REGION), STAMPING));

@@ -20,7 +20,7 @@ class TableAccessTransitionTest {
 
     @Test
     void shouldRejectADelayedCopyOfARejectedWriteAfterAnUndo() {
-        Request write = new Request(UUID.randomUUID(), 0, 1, PUT);
+        Request write = new Request(UUID.randomUUID(), 0, 1, null, PUT);
         setAccess(1, false);
         assertThat(group.apply(write)).isEqualTo(new Reply.NoSuchTable());
 
@@ -42,7 +42,7 @@ class TableAccessTransitionTest {
     }
 
     private void setAccess(long version, boolean isOpen) {
-        group.apply(new Command.CaptureTable(1, version, List.of()));
+        group.apply(new Command.CaptureTable(1, version, List.of(), null));
         group.apply(new Command.SetTableAccess(1, 1, version, isOpen));
     }
 }

@@ -46,7 +46,7 @@ class ClientRequestsTest {
     }
 
     private Reply apply(Command command) {
-        return apply(new Request(UUID.randomUUID(), index, 1, command));
+        return apply(new Request(UUID.randomUUID(), index, 1, null, command));
     }
 
     private Reply apply(Request request) {
@@ -187,7 +187,7 @@ class ClientRequestsTest {
         Reply none = catalogue.apply(poll(1));
         assertThat(none).isInstanceOf(Reply.Rejected.class);
 
-        Reply created = catalogue.apply(new Command.DeclareTable(Machines.definition("t", false), null, "id", 1));
+        Reply created = catalogue.apply(new Command.DeclareTable(Machines.definition("t", false), null, null, "id", 1));
 
         assertThat(catalogue.apply(poll(2))).isEqualTo(none);
         assertThat(catalogue.apply(new Command.DescribeTable("t"))).isEqualTo(created);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FencesTest {
     private static final UUID STEP = new UUID(1, 1);
     private static final Command DECLARE =
-            new Command.DeclareTable(Machines.definition("orders", false), null, "old", 1);
+            new Command.DeclareTable(Machines.definition("orders", false), null, null, "old", 1);
     private static final CatalogueCommand DELETE = new Command.BeginDeleteTable("orders", null);
 
     private final Machines catalogue = new Machines(new GroupStateMachine(Shard.CATALOGUE, new MemoryStore()));

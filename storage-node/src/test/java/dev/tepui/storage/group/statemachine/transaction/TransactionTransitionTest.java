@@ -118,7 +118,7 @@ class TransactionTransitionTest {
         assertThat(group.apply(new Command.CancelTransaction(ID))).isEqualTo(new Reply.Decided(true));
         assertThat(group.machine.respond(new Read.GetTransactions(9)))
                 .isEqualTo(
-                        new ReadReply.TransactionsAre(List.of(), List.of(new ReadReply.Commitment(ID, List.of(0, 1)))));
+                        new ReadReply.TransactionsAre(List.of(), List.of(new ReadReply.Commitment(ID, List.of(0, 1), 0))));
     }
 
     @Test
@@ -196,7 +196,7 @@ class TransactionTransitionTest {
     }
 
     private Reply at(long index, Command command) {
-        return group.applyAt(index, new Request(UUID.randomUUID(), index - 1, 1, command));
+        return group.applyAt(index, new Request(UUID.randomUUID(), index - 1, 1, null, command));
     }
 
     @Test
@@ -259,7 +259,7 @@ class TransactionTransitionTest {
     }
 
     private ReadReply.UsedToken use(Transaction.Token token) {
-        return ((ReadReply.TokenIs) group.machine.respond(new Read.GetToken(token))).use();
+        return group.machine.respond(new Read.TryToken(token, 0)) instanceof ReadReply.TokenIs(var use) ? use : null;
     }
 
     @Test
@@ -289,8 +289,7 @@ class TransactionTransitionTest {
 
     @Test
     void shouldRecordEveryChangeInItsOrder() {
-        group.apply(new Command.CaptureTable(
-                1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ))));
+        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
         group.apply(prepare(transaction(ID), B, A));
         group.apply(finish(ID, true));
 
@@ -307,7 +306,7 @@ class TransactionTransitionTest {
     void shouldNotSweepALockedItem() {
         group.apply(Machines.put(A, IndexedTable.encoded(IndexedTable.item("n", 5))));
         group.apply(new Command.SetTimeToLive(1, 1, "n"));
-        group.apply(new Command.IndexExpiries(1, 1, List.of(position(A)), null));
+        group.apply(new Command.IndexExpiries(1, 1, List.of(position(A)), null, null));
         group.apply(prepare(transaction(ID), A));
         Command sweep = new Command.DeleteExpired(1, 1_000, List.of(position(A)), null);
 

@@ -58,9 +58,6 @@ class EncryptedStoreTest {
     private RocksStore open(String member, boolean encrypts) {
         KeyRing ring = KeyRing.open(root.resolve(member).resolve("keys"), encrypts ? secret.directory() : null)
                 .orElse(null);
-        if (ring != null) {
-            ring.activate();
-        }
         return RocksStore.open(root.resolve(member).resolve("store"), RocksStoreTest.LARGE_CACHE, ring);
     }
 

@@ -100,7 +100,6 @@ class RocksStorePropertyTest {
         ring = encrypts ? KeyRing.open(keys, secret.directory()).orElseThrow() : null;
         real = RocksStore.open(directory(), RocksStoreTest.SMALL, ring);
         if (encrypts) {
-            ring.activate();
             encrypted = real.encryptedFiles();
         }
     }

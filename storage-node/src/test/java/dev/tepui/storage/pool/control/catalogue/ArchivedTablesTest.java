@@ -16,7 +16,6 @@ import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
@@ -57,7 +56,6 @@ class ArchivedTablesTest {
     @BeforeEach
     void work() {
         time.pass(MINUTE);
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.BACKUPS.since()));
         FinalBackupStep moments = new FinalBackupStep(groups, () -> "pool", FakePoolTime.of(() -> time.nowMillis()));
         List<TableStep> steps =
                 List.of(new TableRemovalStep(groups, groups::catalogue, moments), new ConsumerPropagationStep(groups));
@@ -129,8 +127,7 @@ class ArchivedTablesTest {
             assertThat(backup.atMillis()).isBetween(deletedAt, deletedAt + 5_000);
             assertThat(backup.expiresAtMillis() - backup.atMillis()).isEqualTo(7 * 24 * 60 * MINUTE);
             assertThat(backup.archive())
-                    .isEqualTo(new Archive(
-                            "pool", table.id(), table.continuousBackups().archive(), 3));
+                    .isEqualTo(new Archive("pool", table.id(), table.continuousBackups().archive(), 3));
         });
 
         Reply restored = restore("orders", new RestoreSource(null, "orders", null, 0));
@@ -152,7 +149,6 @@ class ArchivedTablesTest {
 
     @Test
     void shouldSelectTheIncarnationOfATableByTime() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DISASTER_RECOVERY.since()));
         Table first = declare("orders", true);
         deleteAfterAMinute(first);
         Table second = declare("orders", true);
@@ -177,7 +173,6 @@ class ArchivedTablesTest {
 
     @Test
     void shouldRetainTheGapsOfADeletedTableUntilItsBackupExpires() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.DISASTER_RECOVERY.since()));
         Table table = declare("orders", true);
         time.pass(1_000);
         archive(table, MINUTE, MINUTE);
@@ -309,8 +304,7 @@ class ArchivedTablesTest {
         assertThat(job.work())
                 .isEqualTo(new Job.Restore(
                         restored.number(),
-                        new Archive(
-                                "pool", source.id(), source.continuousBackups().archive(), 3),
+                        new Archive("pool", source.id(), source.continuousBackups().archive(), 3),
                         70_000,
                         ARN + "orders",
                         null,
@@ -331,19 +325,15 @@ class ArchivedTablesTest {
         assertThat(groups.apply(0, load)).isInstanceOf(Reply.Rejected.class);
     }
 
-    /** Members of earlier versions would look for its items under other hashes. */
     @Test
-    void shouldGiveARestoredTableTheHashSeedOfItsSourceOnceAllMembersSupportIt() {
+    void shouldGiveARestoredTableTheHashSeedOfItsSource() {
         Table source = declare("orders", true);
         time.pass(1_000);
         archive(source, 62_000, 90_000);
         RestoreSource latest = new RestoreSource(null, "orders", null, 0);
 
-        restore("early", latest);
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.INHERITED_HASH_SEEDS.since()));
         restore("late", latest);
 
-        assertThat(now("early").hashSeed()).isEqualTo(now("early").number());
         assertThat(now("late").hashSeed()).isEqualTo(source.number());
     }
 

@@ -22,7 +22,6 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.MemberList;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generation.Phase;
 import dev.tepui.storage.model.table.StreamSpecification;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
@@ -70,7 +69,6 @@ class InPlaceRestoresTest {
 
     @BeforeEach
     void declareTableWithBackups() {
-        catalogue(new Command.RaiseVersion(PoolFeature.DISASTER_RECOVERY.since()));
         catalogue(new Command.PlacePool(MemberList.parse("a/a", 1), 1, 2));
         tables.declare(definition(null), "resource");
         for (String id : List.of("monday", "tuesday")) {
@@ -174,7 +172,6 @@ class InPlaceRestoresTest {
 
     @Test
     void shouldKeepTheInheritedHashSeedAfterTheSwitch() {
-        catalogue(new Command.RaiseVersion(PoolFeature.INHERITED_HASH_SEEDS.since()));
         begin("monday");
         finishLoading(null);
         runSteps();

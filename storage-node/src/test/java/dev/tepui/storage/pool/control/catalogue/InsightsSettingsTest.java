@@ -2,11 +2,9 @@ package dev.tepui.storage.pool.control.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.TableCodec;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.InsightsSetting;
 import dev.tepui.storage.model.table.InsightsSetting.Mode;
@@ -91,18 +89,6 @@ class InsightsSettingsTest {
         assertThat(encode(disabled.ofExisting()))
                 .isEqualTo(encode(PLAIN.ofExisting()))
                 .startsWith(1);
-    }
-
-    @Test
-    void shouldRejectTheSettingsUntilThePoolIsUpgraded() {
-        for (Command command : List.of(
-                new Command.DeclareTable(WANTED, null, null, "id", 1), new Command.ChangeTable("orders", DISABLE, 1))) {
-            assertThat(UpgradeGate.rejection(command, PoolFeature.BULK_PUTS.since() - 1)
-                            .message())
-                    .isEqualTo(PoolFeature.CONTRIBUTOR_INSIGHTS.rejection());
-            assertThat(UpgradeGate.rejection(command, PoolFeature.BULK_PUTS.since()))
-                    .isNull();
-        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.PolicyChange;
 import dev.tepui.storage.model.table.ResourcePolicies;
 import dev.tepui.storage.model.table.StreamSpecification;
@@ -59,22 +58,8 @@ class PoliciesOfTablesTest {
         return groups.catalogue().get("orders").definition().options().policies();
     }
 
-    /** An older member would stop at the command. */
-    @Test
-    void shouldWriteNoPoliciesWhileAMemberCouldNotReadThem() {
-        assertThat(declare(new ResourcePolicies("a", null))).isInstanceOf(Reply.Rejected.class);
-        assertThat(declare(null)).isInstanceOf(Reply.TableIs.class);
-        assertThat(change(false, "a", null)).isInstanceOf(Reply.Rejected.class);
-
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
-
-        assertThat(change(false, "a", null)).isInstanceOf(Reply.TableIs.class);
-        assertThat(now()).isEqualTo(new ResourcePolicies("a", null));
-    }
-
     @Test
     void shouldReplaceOnlyTheExpectedPolicy() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
         declare(new ResourcePolicies("a", "s"));
 
         assertThat(change(false, "b", ""))
@@ -91,7 +76,6 @@ class PoliciesOfTablesTest {
 
     @Test
     void shouldKeepUnmentionedPoliciesAndDropAStreamsPolicyWithIt() {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.POLICIES.since()));
         declare(new ResourcePolicies("a", "s"));
         declare(null);
         assertThat(now()).isEqualTo(new ResourcePolicies("a", "s"));

@@ -12,7 +12,6 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
-import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
@@ -60,7 +59,6 @@ class VectorMemoryCheckTest {
             .withVectorMemoryCheck(new VectorMemoryCheck(groups, () -> roomBytes));
 
     private Table createTable(String name) {
-        groups.apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolFeature.VECTOR_INDEXES.since()));
         TableDefinition definition = new TableDefinition(
                 name,
                 List.of(new AttributeDefinition("pk", KeyType.N), new AttributeDefinition("sk", KeyType.N)),
@@ -72,7 +70,7 @@ class VectorMemoryCheckTest {
                 Options.NONE);
         Reply reply = tables.declare(definition, null).toCompletableFuture().join();
         Table table = ((Reply.TableIs) reply).table();
-        groups.applyToAll(new Command.CaptureTable(table.number(), 1, List.of()));
+        groups.applyToAll(new Command.CaptureTable(table.number(), 1, List.of(), null));
         groups.apply(Replica.CATALOGUE, new Command.SettleConsumers(table.number(), 1));
         return groups.catalogue().get(name);
     }

@@ -145,16 +145,6 @@ class LoadReportsTest {
         assertThat(leader("b0", 3)).isPresent().isEqualTo(leader("a0", 3));
     }
 
-    /** An earlier release prefers other leaders, and would transfer each leadership back. */
-    @Test
-    void shouldLeaveTheLeadersOfDataGroupsAloneDuringAnUpgrade() {
-        placements = new Placements(Placement.initial(MEMBERS, GROUPS));
-        start(MEMBERS.byHost("b0").orElseThrow());
-
-        assertThat(leader("b0", 1)).isEmpty();
-        assertThat(leader("b0", Replica.CATALOGUE)).isEqualTo(MEMBERS.byHost("c0"));
-    }
-
     /** The move would stall until the member returns, and block all other moves meanwhile. */
     @Test
     void shouldSendNoGroupToACellWithAnUnresponsiveMember() {

@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.request.capacity;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Tenants;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.SweepSettings;
@@ -45,8 +44,7 @@ public class AdmissionBenchmark {
         }
     };
     private final Catalogue catalogue = new Catalogue(0, Collections.emptySortedMap());
-    private final CapacityCoordinatorClient keeping = new CapacityCoordinatorClient(new CapacityCoordinatorClient.Parts(
-            () -> null, () -> 1, null, scheduler, () -> PoolVersion.NEWEST, () -> catalogue));
+    private final CapacityCoordinatorClient keeping = new CapacityCoordinatorClient(() -> null, () -> 1, null, scheduler, () -> catalogue);
     private final TableCapacity unlimited = capacity(-1, Quotas.UNLIMITED);
     private final TableCapacity limited = capacity(MUCH, Quotas.UNLIMITED);
     private final TableCapacity withQuotas = capacity(MUCH, new Quotas(MUCH, MUCH, MUCH, MUCH));

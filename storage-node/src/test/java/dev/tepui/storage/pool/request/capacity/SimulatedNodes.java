@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.request.capacity;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Tenants;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.model.table.SweepSettings;
@@ -54,13 +53,7 @@ final class SimulatedNodes {
 
         Node(String address) {
             this.address = address;
-            keeping = new CapacityCoordinatorClient(new CapacityCoordinatorClient.Parts(
-                    () -> leader,
-                    () -> address.equals(leader) ? term : 0,
-                    network.at(address),
-                    time,
-                    () -> PoolVersion.NEWEST,
-                    () -> catalogue));
+            keeping = new CapacityCoordinatorClient(() -> leader, () -> address.equals(leader) ? term : 0, network.at(address), time, () -> catalogue);
             shares = new LocalTokenBuckets(
                     address, keeping, time, () -> new Catalogue.Settings(SweepSettings.STANDARD, quotas, Tenants.NONE));
             network.at(address).handle(message -> {

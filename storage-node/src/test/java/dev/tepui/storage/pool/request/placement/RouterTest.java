@@ -477,7 +477,7 @@ class RouterTest {
     void shouldRejectGarbageBeforeItReachesTheLog() {
         world(1);
         ForwardedRequests handler = new ForwardedRequests(routers.get(1));
-        byte[] garbage = Frame.request(MessageKind.WRITE, 0, new byte[] {1, 2, 3});
+        byte[] garbage = Frame.request(MessageKind.WRITE_INDEXED, 0, new byte[] {1, 2, 3});
 
         Frame.Response response = Frame.parseResponse(await(handler.handle(garbage)));
         assertThat(response.status()).isEqualTo(Frame.Status.REJECTED);

@@ -2,7 +2,6 @@ package dev.tepui.storage.pool.request.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.model.command.CommandCodec;
 import dev.tepui.storage.model.command.ReadCodec;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.stored.SentMessages;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that this version decodes the router frames of released versions and would send the same bytes. */
 class SentFramesTest {
     static List<Exchange> exchanges() {
-        return SentMessages.beginningWith(MessageKind.WRITE.code(), MessageKind.BARRIER.code());
+        return SentMessages.beginningWith(MessageKind.READ_CONSISTENT.code(), MessageKind.BARRIER.code());
     }
 
     @ParameterizedTest
@@ -36,7 +35,6 @@ class SentFramesTest {
 
     private static byte[] again(MessageKind kind, byte[] body) {
         return switch (kind) {
-            case WRITE -> CommandCodec.encode(CommandCodec.decodeRequest(body));
             case BARRIER -> body;
             default -> ReadCodec.encode(ReadCodec.decodeRead(body));
         };
@@ -44,7 +42,6 @@ class SentFramesTest {
 
     private static byte[] respondAgain(MessageKind kind, byte[] body) {
         return switch (kind) {
-            case WRITE -> CommandCodec.encode(CommandCodec.decodeReply(body));
             case BARRIER -> body;
             default -> ReadCodec.encode(ReadCodec.decodeReadReply(body));
         };
@@ -56,7 +53,7 @@ class SentFramesTest {
         exchanges().forEach(exchange -> kinds.add(MessageKind.of(exchange.request())));
         assertThat(kinds)
                 .containsExactlyInAnyOrder(
-                        MessageKind.WRITE, MessageKind.READ_CONSISTENT, MessageKind.READ_EVENTUAL, MessageKind.BARRIER);
+                         MessageKind.READ_CONSISTENT, MessageKind.READ_EVENTUAL, MessageKind.BARRIER);
     }
 
     @Test

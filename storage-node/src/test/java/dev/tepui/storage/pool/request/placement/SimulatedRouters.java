@@ -1,8 +1,8 @@
 package dev.tepui.storage.pool.request.placement;
 
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -17,18 +17,7 @@ record SimulatedRouters(VirtualTime time, RandomGenerator random, FakeNetwork ne
     }
 
     Router start(Supplier<Placement> placement, Member self, LocalReplicas local, Executor searchers) {
-        Router router = new Router(new Router.Parts(
-                placement,
-                self,
-                local,
-                network.at(self.address()),
-                () -> PoolVersion.NEWEST,
-                time,
-                new Admission(time, 2),
-                new ReadThreads(Runnable::run, Runnable::run, searchers),
-                new RequestFactory(random, () -> 1),
-                random,
-                RetryLimits.standard()));
+        Router router = new Router(new Router.Parts(placement, self, local, network.at(self.address()), time, new Admission(time, 2, () -> -1, table -> Account.OWNER), new ReadThreads(Runnable::run, Runnable::run, searchers), new RequestFactory(random, () -> 1), random, RetryLimits.standard()));
         network.at(self.address()).handle(new ForwardedRequests(router)::handle);
         return router;
     }

@@ -49,8 +49,7 @@ class ResourcePressureTest {
             Messenger messenger = network.at(member.address());
             ResourcePressure.Volume volume = new ResourcePressure.Volume(
                     () -> TOTAL, () -> free.getOrDefault(member.host(), TOTAL), Disk.AUTOMATIC_RESERVE);
-            ResourcePressure disks = new ResourcePressure(new ResourcePressure.Parts(
-                    () -> placement, member, messenger, time, volume, () -> vectors.contains(member.host())));
+            ResourcePressure disks = new ResourcePressure(() -> placement, member, messenger, time, volume, () -> vectors.contains(member.host()));
             MessageDispatcher messages = new MessageDispatcher();
             disks.registerHandlers(messages);
             messenger.handle(messages);
@@ -197,13 +196,7 @@ class ResourcePressureTest {
         };
         VirtualTime ownTime = new VirtualTime();
         ResourcePressure.Volume volume = new ResourcePressure.Volume(() -> TOTAL, () -> TOTAL, Disk.AUTOMATIC_RESERVE);
-        ResourcePressure disks = new ResourcePressure(new ResourcePressure.Parts(
-                () -> Placement.initial(large, 3),
-                large.byHost("a0").orElseThrow(),
-                counting,
-                ownTime,
-                volume,
-                () -> false));
+        ResourcePressure disks = new ResourcePressure(() -> Placement.initial(large, 3), large.byHost("a0").orElseThrow(), counting, ownTime, volume, () -> false);
         disks.start();
         ownTime.pass(9_500);
 

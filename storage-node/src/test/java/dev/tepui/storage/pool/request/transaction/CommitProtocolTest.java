@@ -17,7 +17,6 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.testing.IntegrationTest;
 import dev.tepui.testing.Slow;
@@ -58,7 +57,7 @@ class CommitProtocolTest {
             Supplier<UUID> ids = () -> new UUID(name.hashCode(), next[0]++);
             ModelWorld.Actor actor = world.actor(name);
             CompletionStage<WriteTransaction.AttemptResult> attempt = new WriteTransaction(
-                            WriteTransaction.Dependencies.of(actor, world.time(), ids, () -> PoolVersion.NEWEST),
+                            WriteTransaction.Dependencies.of(actor, world.time(), ids),
                             keys.stream().map(CommitProtocolTest::addOne).toList(),
                             token)
                     .attempt();

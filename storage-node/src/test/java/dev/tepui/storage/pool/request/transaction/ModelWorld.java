@@ -64,7 +64,7 @@ final class ModelWorld {
 
         @Override
         public CompletionStage<Reply> write(int group, Command command) {
-            Request request = new Request(new UUID(7, messages.size()), appliedIndex(group), 1, command);
+            Request request = new Request(new UUID(7, messages.size()), appliedIndex(group), 1, null, command);
             Message message = new Message(this, group, request, null);
             if (!dead) {
                 messages.add(message);
@@ -235,7 +235,7 @@ final class ModelWorld {
     Reply apply(int group, Command command) {
         GroupStateMachine machine = machines.get(group);
         long index = machine.applied().index();
-        return apply(machine, new Request(new UUID(8, index), index, 1, command));
+        return apply(machine, new Request(new UUID(8, index), index, 1, null, command));
     }
 
     private static Reply apply(GroupStateMachine machine, Request request) {

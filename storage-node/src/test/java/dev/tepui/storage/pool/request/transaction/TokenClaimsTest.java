@@ -1,5 +1,6 @@
 package dev.tepui.storage.pool.request.transaction;
 
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -12,7 +13,6 @@ import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.Function;
 import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.LocalScheduler;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -48,13 +48,7 @@ class TokenClaimsTest {
     private final Transactions other = transactions(STANDSTILL);
 
     private Transactions transactions(Scheduler scheduler) {
-        return new Transactions(new Transactions.Parts(
-                pool,
-                new ConflictRetries(STANDSTILL, new Random(1)),
-                scheduler,
-                UUID::randomUUID,
-                FakePoolTime.of(() -> 1_764_000_000_000L),
-                () -> PoolVersion.NEWEST));
+        return new Transactions(pool, new ConflictRetries(STANDSTILL, new Random(1)), scheduler, UUID::randomUUID, FakePoolTime.of(() -> 1_764_000_000_000L), UnaryOperator.identity());
     }
 
     @Test

@@ -51,12 +51,8 @@ public final class SdkSourceTable implements SourceTable {
     private SdkSourceTable(SourceSettings settings, ExternalCredentials secrets, LongSupplier clockMillis) {
         name = settings.tableName();
         connection = new SourceConnection(settings, secrets);
-        followers = new StreamFollowers(new StreamFollowers.Parts(
-                new SdkStreamApi(connection, clockMillis),
-                clockMillis,
-                SdkSourceTable::pause,
-                () -> Executors.newThreadPerTaskExecutor(
-                        Thread.ofVirtual().name("migration-stream").factory())));
+        followers = new StreamFollowers(new SdkStreamApi(connection, clockMillis), clockMillis, SdkSourceTable::pause, () -> Executors.newThreadPerTaskExecutor(
+                        Thread.ofVirtual().name("migration-stream").factory()));
     }
 
     /** Opens a table without sending a request. {@code clockMillis} is the clock of its followers. */

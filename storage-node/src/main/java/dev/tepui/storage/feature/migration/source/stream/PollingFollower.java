@@ -44,7 +44,7 @@ final class PollingFollower implements StreamFollower {
 
     private static final Comparator<ShardCursor> BY_DUE_TIME = Comparator.comparingLong(ShardCursor::dueMillis);
 
-    private final StreamFollowers.Parts parts;
+    private final StreamFollowers parts;
     private final ExecutorService requests;
     private final StreamOrigin origin;
     private final ShardLineage lineage;
@@ -81,7 +81,7 @@ final class PollingFollower implements StreamFollower {
     private final Map<String, Long> missingSince = new TreeMap<>();
 
     /** {@code latestIterators} are those of a new follower, by shard ID. */
-    PollingFollower(StreamFollowers.Parts parts, StreamCheckpoint start, Map<String, String> latestIterators) {
+    PollingFollower(StreamFollowers parts, StreamCheckpoint start, Map<String, String> latestIterators) {
         this.parts = parts;
         requests = parts.executors().get();
         origin = start.origin();

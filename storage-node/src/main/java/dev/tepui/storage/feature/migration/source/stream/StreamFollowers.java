@@ -16,16 +16,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Starts and resumes followers. Thread-safe. A start blocks, and throws {@link SourceException} on failure. */
-public final class StreamFollowers {
-    /**
-     * The dependencies of a follower.
-     *
-     * @param pause blocks for some milliseconds
+/**
+ * Starts and resumes followers. Thread-safe. A start blocks, and throws {@link SourceException} on failure.
+ *
+ * @param pause blocks for some milliseconds
      * @param executors creates the executor for the requests of one follower, which shuts it down
-     */
-    public record Parts(
-            StreamApi api, LongSupplier clockMillis, LongConsumer pause, Supplier<ExecutorService> executors) {}
+ */
+public record StreamFollowers(StreamApi api, LongSupplier clockMillis, LongConsumer pause, Supplier<ExecutorService> executors) {
 
     /** An export's items are from within a minute of its time. */
     private static final long EXPORT_WINDOW_MILLIS = Duration.ofMinutes(1).toMillis();
@@ -33,12 +30,7 @@ public final class StreamFollowers {
     /** How long a start waits for missing parents before it presumes that they have been trimmed. */
     private static final long LATE_PARENT_MILLIS = 10_000;
 
-    private final Parts parts;
 
-    /** Creates the factory without sending a request. */
-    public StreamFollowers(Parts parts) {
-        this.parts = parts;
-    }
 
     /** Starts at the tip of every open shard. */
     public StreamFollower fromNow(String streamArn) {
@@ -47,9 +39,9 @@ public final class StreamFollowers {
         Map<String, String> iterators = new HashMap<>();
         for (Shard shard : lineage.readable()) {
             iterators.put(
-                    shard.id(), retry(() -> parts.api().iterator(streamArn, shard.id(), IteratorType.LATEST, null)));
+                    shard.id(), retry(() -> api.iterator(streamArn, shard.id(), IteratorType.LATEST, null)));
         }
-        return new PollingFollower(parts, new StreamCheckpoint(origin, origin.sinceMillis(), lineage), iterators);
+        return new PollingFollower(this, new StreamCheckpoint(origin, origin.sinceMillis(), lineage), iterators);
     }
 
     /** Starts at the oldest records, and skips those that an export certainly contains. */
@@ -62,12 +54,12 @@ public final class StreamFollowers {
         if (!lineage.presumedTrimmed().isEmpty()) {
             throw ShardLineage.gap("shards from the last day have been trimmed");
         }
-        return new PollingFollower(parts, new StreamCheckpoint(origin, origin.sinceMillis(), lineage), Map.of());
+        return new PollingFollower(this, new StreamCheckpoint(origin, origin.sinceMillis(), lineage), Map.of());
     }
 
     /** Continues after a checkpoint. */
     public StreamFollower resume(Bytes checkpoint) {
-        return new PollingFollower(parts, StreamCheckpoint.decode(checkpoint), Map.of());
+        return new PollingFollower(this, StreamCheckpoint.decode(checkpoint), Map.of());
     }
 
     /** Lists the shards until the listings together have every parent that cannot have been trimmed. */
@@ -75,7 +67,7 @@ public final class StreamFollowers {
         Map<String, ListedShard> shards = new HashMap<>(list(origin));
         long deadline = now() + LATE_PARENT_MILLIS;
         while (!ShardLineage.lateParents(shards, now()).isEmpty() && now() < deadline) {
-            parts.pause().accept(ShardListing.PAGE_INTERVAL_MILLIS);
+            pause.accept(ShardListing.PAGE_INTERVAL_MILLIS);
             shards.putAll(list(origin));
         }
         if (shards.isEmpty()) {
@@ -87,7 +79,7 @@ public final class StreamFollowers {
     private Map<String, ListedShard> list(StreamOrigin origin) {
         ShardListing listing = new ShardListing(now());
         while (true) {
-            ShardPage page = retry(() -> parts.api().describe(origin.streamArn(), listing.lastShardId()));
+            ShardPage page = retry(() -> api.describe(origin.streamArn(), listing.lastShardId()));
             if (!"ENABLED".equals(page.status())) {
                 throw new SourceException(
                         Kind.STREAM_DISABLED, "The source's stream is not enabled yet, or is being disabled.");
@@ -98,7 +90,7 @@ public final class StreamFollowers {
             if (listing.add(page)) {
                 return listing.shards();
             }
-            parts.pause().accept(ShardListing.PAGE_INTERVAL_MILLIS);
+            pause.accept(ShardListing.PAGE_INTERVAL_MILLIS);
         }
     }
 
@@ -114,12 +106,12 @@ public final class StreamFollowers {
                 if (!isTransient || retries.problem(now()) != null) {
                     throw failure;
                 }
-                parts.pause().accept(backoff);
+                pause.accept(backoff);
             }
         }
     }
 
     private long now() {
-        return parts.clockMillis().getAsLong();
+        return clockMillis.getAsLong();
     }
 }

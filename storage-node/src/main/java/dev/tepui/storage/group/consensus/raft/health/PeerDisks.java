@@ -47,14 +47,11 @@ final class PeerDisks {
                 Envelope.REPLY, payload.putLong(health.latencyMillis()).array());
     }
 
-    /** Returns null for a failure. A member of an earlier release rejects the request, and counts as healthy. */
+    /** Returns null for a failure. */
     static DiskHealth parse(Object response) {
-        if (!(response instanceof Envelope envelope)) {
-            return null;
-        }
-        if (envelope.kind() == Envelope.REJECTED) {
-            return DiskHealth.HEALTHY;
-        }
+        if (!(response instanceof Envelope envelope) || envelope.kind() != Envelope.REPLY) {
+return null;
+}
         ByteBuffer payload = ByteBuffer.wrap(envelope.payload());
         State state = payload.remaining() == RESPONSE_BYTES ? STATES.find(payload.get()) : null;
         return state == null ? null : new DiskHealth(state, payload.getLong());

@@ -32,9 +32,6 @@ public final class LogEncryptionMigration implements EncryptedFiles {
 
     @Override
     public boolean encryptMore(int bytes) {
-        if (!ring.isActive()) {
-            return true;
-        }
         if (isDone()) {
             return false;
         }

@@ -279,9 +279,9 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Encrypts an entry if encryption is active, because entries contain client data. */
+    /** Encrypts an entry if encryption is enabled, because entries contain client data. */
     byte[] seal(byte[] key, byte[] entry) {
-        return ring == null || !ring.isActive() ? entry : ring.forWriting(KEY).seal(key, entry);
+        return ring == null  ? entry : ring.forWriting(KEY).seal(key, entry);
     }
 
     /** Decrypts an entry, or returns a plaintext one unchanged. */

@@ -24,11 +24,6 @@ record Handshake(String pool, String poolId, String member, long data, String se
     /** Replaces the epoch of a member that must not exchange messages with any other member. */
     static final long ISOLATED = -1;
 
-    /** Creates a handshake for a pool that has had no forced recovery. */
-    Handshake(String pool, String poolId, String member, long data, String sender) {
-        this(pool, poolId, member, data, sender, 0);
-    }
-
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {

@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.tepui.storage.group.consensus.MemberTls;
 import dev.tepui.storage.group.consensus.QuorumRecovery.Epoch;
 import dev.tepui.storage.group.consensus.raft.transport.Handshake.Self;
-import dev.tepui.storage.model.pool.PoolFeature;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,11 +77,6 @@ public final class HandshakeVerifier {
         return pool.tls().get();
     }
 
-    /** Returns whether handshakes are mandatory, because all members support them. */
-    boolean isRequired() {
-        return pool.version().supports(PoolFeature.HANDSHAKES);
-    }
-
     /**
      * Records that this node did not reach the intended member. Logs it once, because the attempt is retried
      * continually.
@@ -123,11 +117,8 @@ public final class HandshakeVerifier {
     /** Returns why a message on a connection is rejected, or null if it may be addressed to this node. */
     public String rejectionReason(Connection connection) {
         Accepted accepted = (Accepted) connection.getAttribute(ATTRIBUTE);
-        if (accepted == null && self.epoch() != 0) {
-            return "the sender has not specified its recovery epoch";
-        }
         if (accepted == null) {
-            return isRequired() ? "the sender has not sent a handshake" : null;
+            return "the sender has not sent a handshake";
         }
         Self now = self();
         String fence = accepted.handshake().fenceAgainst(now);

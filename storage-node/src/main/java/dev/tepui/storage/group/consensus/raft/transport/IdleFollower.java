@@ -16,7 +16,7 @@ public final class IdleFollower {
         ACTIVE,
         /** The follower has acknowledged a heartbeat that commits its whole log. */
         SETTLED,
-        /** The follower has also acknowledged a combined heartbeat, which members of earlier releases never do. */
+        /** The follower has also acknowledged a combined heartbeat. */
         IDLE
     }
 

@@ -52,7 +52,7 @@ public final class MemberConnections {
      * @param address the member's address
      * @param tls the TLS configuration with which it was opened; null for plaintext
      * @param as this node's identity at the handshake
-     * @param data the identity of the member's data; 0 if the member does not support handshakes
+     * @param data the identity of the member's data
      */
     public record HandshakeResult(Endpoint address, OutboundConnection connection, MemberTls tls, Self as, long data) {
         boolean isOpen() {
@@ -81,7 +81,7 @@ public final class MemberConnections {
         boolean usable = known != null
                 && known.isOpen()
                 && known.as() == handshakeVerifier.self()
-                && (known.data() != 0 || !handshakeVerifier.isRequired());
+                ;
         return usable ? known.connection() : null;
     }
 
@@ -225,10 +225,7 @@ public final class MemberConnections {
         return connections.values().stream().filter(known -> known.tls() != now && known.isOpen());
     }
 
-    /**
-     * Performs the handshake and returns the identity of the member's data; 0 if its version does not support
-     * handshakes.
-     */
+    /** Performs the handshake and returns the identity of the member's data. */
     private long handshake(OutboundConnection connection, Handshake handshake) throws RemotingException {
         Object response = connection.call(
                 new Envelope(Envelope.HANDSHAKE, handshake.encode()), OutboundConnection.CONNECT_TIMEOUT_MS);
@@ -238,9 +235,6 @@ public final class MemberConnections {
         if (envelope.kind() == Envelope.REPLY && envelope.payload().length >= Long.BYTES) {
             handshakeVerifier.recordSuccess(handshake.member());
             return ByteBuffer.wrap(envelope.payload()).getLong();
-        }
-        if (envelope.kind() == Envelope.REJECTED && !handshakeVerifier.isRequired()) {
-            return 0;
         }
         // Messages for the former data identity have now been rejected. Later ones are addressed to the member's
         // current identity.

@@ -1,8 +1,6 @@
 package dev.tepui.storage.group.consensus.raft.transport;
 
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -18,6 +16,8 @@ import java.nio.charset.StandardCharsets;
  * 1 · type · command (2) · 1 · ID (4) · 1 · timeout of a request (4) or status of a response (2)
  *   · name length (2) · header length (2) · content length (4) · name · header · content
  * </pre>
+ *
+ * <p>Receivers ignore the timeout and the header.
  *
  * @param isRequest whether this is a request, as opposed to a response
  * @param id identifies a request and its response within one connection
@@ -38,20 +38,19 @@ record MemberFrame(boolean isRequest, int id, Object message) {
     private static final int RESPONSE_HEAD_BYTES = 20;
     private static final byte[] EMPTY = {};
 
-    /** Earlier releases discard a request that has waited in their queues for longer than {@code timeoutMillis}. */
+    /** Returns one array, because TLS and the socket would each copy the parts of a composite buffer again. */
     ByteBuf encode(int timeoutMillis) {
-        byte[] name = EMPTY;
+        String name = "";
         byte[] content = EMPTY;
         if (message instanceof Envelope envelope) {
-            name = Envelope.NAME.getBytes(StandardCharsets.US_ASCII);
+            name = Envelope.NAME;
             content = envelope.encode();
         } else if (message != null) {
-            name = message.getClass().getName().getBytes(StandardCharsets.US_ASCII);
+            name = message.getClass().getName();
             content = ((Message) message).toByteArray();
         }
-        byte[] header = message instanceof AppendEntriesRequest request ? header(request) : EMPTY;
         int command = isRequest ? REQUEST_COMMAND : RESPONSE_COMMAND;
-        ByteBuffer head = ByteBuffer.allocate(REQUEST_HEAD_BYTES + name.length + header.length)
+        ByteBuffer frame = ByteBuffer.allocate(REQUEST_HEAD_BYTES + name.length() + content.length)
                 .put((byte) PROTOCOL)
                 .put((byte) (isRequest ? REQUEST : RESPONSE))
                 .putShort((short) (message == null ? KEEPALIVE_COMMAND : command))
@@ -59,24 +58,13 @@ record MemberFrame(boolean isRequest, int id, Object message) {
                 .putInt(id)
                 .put((byte) 1);
         if (isRequest) {
-            head.putInt(timeoutMillis);
+            frame.putInt(timeoutMillis);
         } else {
-            head.putShort((short) 0);
+            frame.putShort((short) 0);
         }
-        head.putShort((short) name.length).putShort((short) header.length).putInt(content.length);
-        head.put(name).put(header);
-        return Unpooled.wrappedUnmodifiableBuffer(
-                Unpooled.wrappedBuffer(head.array(), 0, head.position()), Unpooled.wrappedBuffer(content));
-    }
-
-    /** Earlier releases select the replica's thread by this header. */
-    private static byte[] header(AppendEntriesRequest request) {
-        return AppendEntriesRequestHeader.newBuilder()
-                .setGroupId(request.getGroupId())
-                .setPeerId(request.getPeerId())
-                .setServerId(request.getServerId())
-                .build()
-                .toByteArray();
+        frame.putShort((short) name.length()).putShort((short) 0).putInt(content.length);
+frame.put(name.getBytes(StandardCharsets.US_ASCII)).put(content);
+return Unpooled.wrappedBuffer(frame.array(), 0, frame.position());
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.tepui.storage.group.consensus.raft.transport;
 
 import dev.tepui.storage.group.consensus.MemberTls;
-import dev.tepui.storage.model.pool.PoolVersion;
 import java.util.function.Supplier;
 
 /**
@@ -9,12 +8,11 @@ import java.util.function.Supplier;
  *
  * @param name the pool's name
  * @param id the pool's ID; empty until the node has been bootstrapped, and constant afterwards
- * @param version the pool version, which determines whether members without handshakes may still exist
  * @param tls supplies the mTLS configuration; null in a pool whose members use plaintext
  */
-public record PoolIdentity(String name, Supplier<String> id, PoolVersion version, Supplier<MemberTls> tls) {
+public record PoolIdentity(String name, Supplier<String> id, Supplier<MemberTls> tls) {
     /** Creates the identity of a pool whose members use plaintext. */
-    public PoolIdentity(String name, Supplier<String> id, PoolVersion version) {
-        this(name, id, version, () -> null);
+    public PoolIdentity(String name, Supplier<String> id) {
+        this(name, id, () -> null);
     }
 }

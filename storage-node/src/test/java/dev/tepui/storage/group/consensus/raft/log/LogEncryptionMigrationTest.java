@@ -38,7 +38,6 @@ class LogEncryptionMigrationTest {
                         root.resolve("keys"),
                         new PoolSecret(root.resolve("secret")).with(1).directory())
                 .orElseThrow();
-        ring.activate();
         return ring;
     }
 

@@ -25,7 +25,7 @@ class HandshakeVerifierTest {
     private final AtomicReference<String> poolId = new AtomicReference<>("uid-1");
     private final AtomicInteger version = new AtomicInteger(PoolVersion.NEWEST);
     private final HandshakeVerifier handshakeVerifier =
-            new HandshakeVerifier(new PoolIdentity("orders", poolId::get, version::get), MEMBER, DATA);
+            new HandshakeVerifier(new PoolIdentity("orders", poolId::get), MEMBER, DATA);
 
     /** Keeps attributes. */
     private static final class FakeConnection implements Connection {
@@ -51,7 +51,7 @@ class HandshakeVerifierTest {
     }
 
     private static Handshake handshake(String pool, String id, String member, long data) {
-        return new Handshake(pool, id, member, data, "b-0:8010");
+        return new Handshake(pool, id, member, data, "b-0:8010", 0);
     }
 
     private Envelope respond(Handshake handshake, Connection connection) {
@@ -86,12 +86,8 @@ class HandshakeVerifierTest {
     }
 
     @Test
-    void shouldAllowAMissingHandshakeOnlyInTheFirstPoolVersion() {
-        version.set(PoolVersion.FIRST);
-        FakeConnection connection = new FakeConnection();
-        assertThat(handshakeVerifier.rejectionReason(connection)).isNull();
-
-        version.set(2);
+    void shouldRejectAMessageWithoutAHandshake() {
+FakeConnection connection = new FakeConnection();
 
         assertThat(handshakeVerifier.rejectionReason(connection)).isEqualTo("the sender has not sent a handshake");
     }

@@ -46,9 +46,9 @@ class MemberFrameTest {
     }
 
     @Test
-    void shouldNameTheReplicaInTheHeaderOfEntries() {
+    void shouldNameTheClassOfARaftMessage() {
         assertThat(ByteBufUtil.hexDump(new MemberFrame(true, 7, HEARTBEAT).encode(1_000)))
-                .contains(hex("com.alipay.sofa.jraft.rpc.RpcRequests$AppendEntriesRequest") + "0a01671201731a01700a");
+                .contains(hex("com.alipay.sofa.jraft.rpc.RpcRequests$AppendEntriesRequest") + "0a01671201731a017020");
     }
 
     @Test
