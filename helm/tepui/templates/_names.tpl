@@ -57,6 +57,12 @@ annotations:
 http://{{ include "tepui.fullname" . }}.{{ .Release.Namespace }}.svc{{ if ne $port 80 }}:{{ $port }}{{ end }}
 {{- end }}
 
+{{- /* Falls back to 8443 if the HTTP port has the same number, because a Service rejects duplicate ports. */ -}}
+{{- define "tepui.tlsPort" -}}
+{{- $port := int (.Values.service.tlsPort | default 443) -}}
+{{- ternary 8443 $port (eq $port (int .Values.service.port)) -}}
+{{- end }}
+
 {{- /* The URL at which the storage nodes of pools with TLS reach the operator. */ -}}
 {{- define "tepui.tlsUrl" -}}
 {{- $port := int (include "tepui.tlsPort" .) -}}
@@ -66,4 +72,13 @@ https://{{ include "tepui.fullname" . }}.{{ .Release.Namespace }}.svc{{ if ne $p
 {{- /* The Secret of the certificate authority (CA) that signs the certificates of pools and of the operator. */ -}}
 {{- define "tepui.authority" -}}
 {{ include "tepui.fullname" . }}-ca
+{{- end }}
+
+{{- /* Omits null values, because Helm keeps a null that removes no default. */ -}}
+{{- define "tepui.podSecurityContext" -}}
+{{- $context := dict }}
+{{- range $key, $value := .Values.podSecurityContext }}
+{{- if not (kindIs "invalid" $value) }}{{ $_ := set $context $key $value }}{{ end }}
+{{- end }}
+{{- toYaml $context }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- if and (include "tepui.clusterRoles" .) (ne (toString .Values.rbac.aggregateClusterRoles) "false") }}
+{{- if and .Values.rbac.create .Values.rbac.clusterRoles .Values.rbac.aggregateClusterRoles }}
 {{- $labelPrefix := "rbac.authorization.k8s.io/aggregate-to-" }}
 # Extends the default ClusterRoles: view can read Tables, GlobalTables, Backups, BackupSchedules and StoragePools, and
 # edit and admin can change them.

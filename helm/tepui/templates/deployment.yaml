@@ -6,7 +6,7 @@ metadata:
   {{- include "tepui.metadata" (list . dict dict) | nindent 2 }}
 spec:
   replicas: {{ .Values.replicas }}
-  revisionHistoryLimit: {{ ternary .Values.revisionHistoryLimit 10 (hasKey .Values "revisionHistoryLimit") }}
+  revisionHistoryLimit: {{ .Values.revisionHistoryLimit }}
   strategy:
     {{- if .Values.leaderElection.enabled }}
     type: RollingUpdate
@@ -121,9 +121,9 @@ spec:
             - name: TEPUI_LEADER_ELECTION_LEASE_NAMESPACE
               value: {{ .Release.Namespace | quote }}
             {{- end }}
-            {{- with include "tepui.logFormat" . }}
+            {{- if eq (toString .Values.logFormat) "json" }}
             - name: TEPUI_LOG_FORMAT
-              value: {{ . | quote }}
+              value: "json"
             {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
@@ -156,7 +156,7 @@ spec:
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
-            {{- include "tepui.securityContext" . | nindent 12 }}
+            {{- toYaml .Values.securityContext | nindent 12 }}
           volumeMounts:
             - name: tmp
               mountPath: /tmp

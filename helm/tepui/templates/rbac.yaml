@@ -1,4 +1,4 @@
-{{- if include "tepui.clusterRoles" . }}
+{{- if and .Values.rbac.create .Values.rbac.clusterRoles }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

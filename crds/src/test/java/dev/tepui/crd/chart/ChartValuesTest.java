@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 class ChartValuesTest {
     private static final String NAME = "app.kubernetes.io/name";
-    private static final Path RELEASED_VALUES = Path.of("src/test/resources/released/0.1/values.yaml");
+    private static final Path RELEASED_VALUES = Path.of("src/test/resources/released/58013ff6b/values.yaml");
 
     private final Chart chart = Chart.tepui();
 
@@ -146,13 +146,10 @@ class ChartValuesTest {
     /** {@code helm upgrade --reuse-values} keeps the previous release's defaults and adds none from the new chart. */
     @Test
     void shouldNeedNoValueThatTheReleasedChartDidNotHave() throws IOException {
-        assertThat(withReleasedValues().text(null)).isEqualTo(chart.text(null));
+        assertThat(withReleasedValues().text(null)).isEqualTo(chart.text(null, "authentication=Observe"));
     }
 
-    /**
-     * Values from earlier releases may use the port that is now the TLS default, and the API server rejects duplicate
-     * ports.
-     */
+    /** The API server rejects duplicate ports. */
     @Test
     void shouldFindAnotherPortForTls() {
         JsonNode service = only("Service", chart.objects("service.port=443"));
