@@ -1,7 +1,9 @@
 package dev.tepui.e2e.kube.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.Filter;
 import dev.tepui.e2e.kube.api.access.AccountTokens;
 import dev.tepui.e2e.kube.api.access.Roles;
@@ -17,6 +19,7 @@ import dev.tepui.e2e.kube.api.store.ObjectStore;
 import dev.tepui.e2e.kube.api.types.ResourceType;
 import dev.tepui.e2e.kube.api.types.ResourceTypes;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -33,6 +36,7 @@ import java.util.Optional;
  */
 public final class KubeApiServer implements AutoCloseable {
     private static final List<String> NAMESPACES = List.of("default", "kube-node-lease", "kube-public", "kube-system");
+    private static final JsonNode DEFAULT_ROLES = readDefaultRoles();
 
     /**
      * The server's address and storage settings.
@@ -80,7 +84,7 @@ public final class KubeApiServer implements AutoCloseable {
                 .objects()
                 .forEach(types::define);
         createNamespaces(types, writes);
-        BootstrapRoles.create(types, writes, store);
+        createDefaultRoles(types, writes, store);
         Eviction eviction = new Eviction(store, types, deletions);
         AccountTokens tokens = new AccountTokens(
                 store, options.dataDirectory().map(directory -> directory.resolve("service-account.key")));
@@ -126,6 +130,30 @@ public final class KubeApiServer implements AutoCloseable {
                 namespace.putObject("metadata").put("name", name);
                 writes.create(target, namespace, WriteOptions.internal());
             }
+        }
+    }
+
+    /**
+     * Creates the missing default RBAC roles from {@code first-roles.yaml}: the user-facing roles and those that
+     * clients need.
+     */
+    private static void createDefaultRoles(ResourceTypes types, Writes writes, ObjectStore store) {
+        for (JsonNode object : DEFAULT_ROLES) {
+            var type = types.ofKind(
+                            "rbac.authorization.k8s.io", object.get("kind").asText())
+                    .orElseThrow();
+            Target target = new Target(type, "", object.at("/metadata/name").asText(), "");
+            if (store.get(target.key()).isEmpty()) {
+                writes.create(target, (ObjectNode) object, WriteOptions.internal());
+            }
+        }
+    }
+
+    private static JsonNode readDefaultRoles() {
+        try (InputStream in = KubeApiServer.class.getResourceAsStream("first-roles.yaml")) {
+            return YAMLMapper.builder().build().readTree(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -70,11 +70,6 @@ public sealed interface AccessRequest {
     }
 
     private static boolean contains(JsonNode list, String text) {
-        for (JsonNode item : list) {
-            if (item.asText().equals(text)) {
-                return true;
-            }
-        }
-        return false;
+        return list.valueStream().anyMatch(item -> item.asText().equals(text));
     }
 }

@@ -2,16 +2,15 @@ package dev.tepui.e2e.kube.api.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import dev.tepui.e2e.kube.api.error.ApiError;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Reads the few kinds that kubectl and Helm insist on sending as protobuf. The field numbers are those of the
@@ -139,47 +138,53 @@ final class ProtobufBody {
         if (body.length < MAGIC.length || !Arrays.equals(body, 0, 4, MAGIC, 0, 4)) {
             throw ApiError.badRequest("the body is not in the protobuf format of Kubernetes");
         }
-        Map<Integer, List<byte[]>> envelope = fields(Arrays.copyOfRange(body, MAGIC.length, body.length));
-        Map<Integer, List<byte[]>> type = fields(last(envelope, 1));
-        String kind = utf8(last(type, 2));
+        UnknownFieldSet envelope = fields(ByteString.copyFrom(body).substring(MAGIC.length));
+        UnknownFieldSet type = fields(last(envelope, 1));
+        String kind = last(type, 2).toStringUtf8();
         if (!MESSAGES.containsKey(kind)) {
             throw ApiError.unsupportedMediaType(
                     "this development server does not support protobuf for " + kind + "; send JSON");
         }
         ObjectNode object = JsonNodeFactory.instance.objectNode();
-        object.put("apiVersion", utf8(last(type, 1))).put("kind", kind);
+        object.put("apiVersion", last(type, 1).toStringUtf8()).put("kind", kind);
         return object.setAll(message(kind, last(envelope, 2)));
     }
 
-    private static ObjectNode message(String type, byte[] bytes) {
+    private static ObjectNode message(String type, ByteString bytes) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         Map<Integer, Field> known = MESSAGES.getOrDefault(type, Map.of());
-        fields(bytes).forEach((number, values) -> {
-            if (known.containsKey(number)) {
-                values.forEach(value -> add(object, known.get(number), value));
+        fields(bytes).asMap().forEach((number, values) -> {
+            Field field = known.get(number);
+            if (field != null) {
+                values.getLengthDelimitedList().forEach(value -> add(object, field, value));
+                values.getVarintList()
+                        .forEach(value -> object.set(
+                                field.name(),
+                                field.type().equals("bool")
+                                        ? object.booleanNode(value != 0)
+                                        : object.numberNode(value)));
             }
         });
         return object;
     }
 
-    private static void add(ObjectNode object, Field field, byte[] value) {
+    private static void add(ObjectNode object, Field field, ByteString value) {
         switch (field.type()) {
             case "string" -> {
                 // Protobuf has no absent strings here: empty means not set.
                 if (field.repeated()) {
-                    object.withArrayProperty(field.name()).add(utf8(value));
-                } else if (value.length > 0) {
-                    object.put(field.name(), utf8(value));
+                    object.withArrayProperty(field.name()).add(value.toStringUtf8());
+                } else if (!value.isEmpty()) {
+                    object.put(field.name(), value.toStringUtf8());
                 }
             }
-            case "bool" -> object.put(field.name(), varint(ByteBuffer.wrap(value)) != 0);
-            case "int" -> object.put(field.name(), varint(ByteBuffer.wrap(value)));
             case "string map", "bytes map" -> {
-                Map<Integer, List<byte[]>> entry = fields(value);
-                byte[] content = last(entry, 2);
+                UnknownFieldSet entry = fields(value);
+                ByteString content = last(entry, 2);
                 boolean text = field.type().equals("string map");
-                String shown = text ? utf8(content) : Base64.getEncoder().encodeToString(content);
-                object.withObjectProperty(field.name()).put(utf8(last(entry, 1)), shown);
+                String shown =
+                        text ? content.toStringUtf8() : Base64.getEncoder().encodeToString(content.toByteArray());
+                object.withObjectProperty(field.name()).put(last(entry, 1).toStringUtf8(), shown);
             }
             default -> {
                 if (field.repeated()) {
@@ -191,61 +196,18 @@ final class ProtobufBody {
         }
     }
 
-    /** The payloads of each field, by its number; a varint stays in its encoded form. */
-    private static Map<Integer, List<byte[]>> fields(byte[] message) {
-        Map<Integer, List<byte[]>> fields = new TreeMap<>();
-        ByteBuffer in = ByteBuffer.wrap(message);
-        while (in.hasRemaining()) {
-            int tag = (int) varint(in);
-            int start = in.position();
-            byte[] value;
-            switch (tag & 7) {
-                case 0 -> {
-                    varint(in);
-                    value = Arrays.copyOfRange(message, start, in.position());
-                }
-                case 1 -> value = take(in, 8);
-                case 2 -> value = take(in, (int) varint(in));
-                case 5 -> value = take(in, 4);
-                default -> throw ApiError.badRequest("malformed protobuf");
-            }
-            fields.computeIfAbsent(tag >>> 3, number -> new ArrayList<>()).add(value);
+    private static UnknownFieldSet fields(ByteString message) {
+        try {
+            return UnknownFieldSet.parseFrom(message);
+        } catch (InvalidProtocolBufferException e) {
+            throw ApiError.badRequest("malformed protobuf");
         }
-        return fields;
     }
 
     /** Returns the effective (last) payload of a non-repeated field; empty if it is absent. */
-    private static byte[] last(Map<Integer, List<byte[]>> fields, int number) {
-        List<byte[]> values = fields.getOrDefault(number, List.of());
-        return values.isEmpty() ? new byte[0] : values.getLast();
-    }
-
-    private static byte[] take(ByteBuffer in, int length) {
-        if (length < 0 || length > in.remaining()) {
-            throw ApiError.badRequest("malformed protobuf");
-        }
-        byte[] value = new byte[length];
-        in.get(value);
-        return value;
-    }
-
-    private static long varint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < 64; shift += 7) {
-            if (!in.hasRemaining()) {
-                throw ApiError.badRequest("malformed protobuf");
-            }
-            byte b = in.get();
-            value |= (long) (b & 0x7f) << shift;
-            if (b >= 0) {
-                return value;
-            }
-        }
-        throw ApiError.badRequest("malformed protobuf");
-    }
-
-    private static String utf8(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+    private static ByteString last(UnknownFieldSet fields, int number) {
+        List<ByteString> values = fields.getField(number).getLengthDelimitedList();
+        return values.isEmpty() ? ByteString.EMPTY : values.getLast();
     }
 
     private static Field one(String name, String type) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.tepui.e2e.kube.api.schema.Quantity;
+import dev.tepui.e2e.kube.api.schema.Quantities;
 import dev.tepui.e2e.kube.api.schema.Schema;
 import dev.tepui.e2e.kube.api.types.ResourceType;
 import java.nio.charset.StandardCharsets;
@@ -172,8 +172,8 @@ final class KindDefaults {
             for (var property : new ArrayList<>(object.properties())) {
                 Schema child = schema.field(property.getKey());
                 if (isQuantity(child) && property.getValue().isValueNode()) {
-                    Quantity.parse(property.getValue().asText())
-                            .ifPresent(q -> object.set(property.getKey(), TextNode.valueOf(q.canonical())));
+                    Quantities.parse(property.getValue().asText())
+                            .ifPresent(q -> object.set(property.getKey(), TextNode.valueOf(Quantities.canonical(q))));
                 } else {
                     canonicalQuantities(property.getValue(), child);
                 }

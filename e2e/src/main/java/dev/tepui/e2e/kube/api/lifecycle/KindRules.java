@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.e2e.kube.api.error.Cause;
 import dev.tepui.e2e.kube.api.query.LabelSelector;
 import dev.tepui.e2e.kube.api.schema.CelRules;
-import dev.tepui.e2e.kube.api.schema.Quantity;
+import dev.tepui.e2e.kube.api.schema.Quantities;
 import dev.tepui.e2e.kube.api.schema.Schema;
 import dev.tepui.e2e.kube.api.types.ResourceType;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,8 +135,8 @@ final class KindRules {
         }
         String storage = "/spec/resources/requests/storage";
         Optional<Quantity> capacity =
-                Quantity.parse(before.at("/status/capacity/storage").asText());
-        Optional<Quantity> requested = Quantity.parse(after.at(storage).asText());
+                Quantities.parse(before.at("/status/capacity/storage").asText());
+        Optional<Quantity> requested = Quantities.parse(after.at(storage).asText());
         boolean changed = !before.at(storage).equals(after.at(storage));
         if (changed
                 && capacity.isPresent()

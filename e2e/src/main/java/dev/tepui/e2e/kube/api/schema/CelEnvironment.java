@@ -7,7 +7,6 @@ import dev.cel.common.CelOptions;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.ListType;
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
@@ -15,19 +14,14 @@ import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelFunctionBinding;
-import dev.cel.runtime.CelFunctionOverload;
 import dev.cel.runtime.CelRuntime.Program;
-import java.math.RoundingMode;
-import java.util.ArrayList;
-import java.util.List;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * CEL as Kubernetes extends it: optional values, strings, sets, quantities, and finding by regular expression. Values
- * are dynamically typed, so that a wrong type shows when a rule runs, not when the CRD is created.
+ * CEL as Kubernetes extends it: optional values, strings, sets, and the comparison of quantities. Values are
+ * dynamically typed, so that a wrong type shows when a rule runs, not when the CRD is created.
  */
 final class CelEnvironment {
     private static final CelType QUANTITY = OpaqueType.create("kubernetes.Quantity");
@@ -64,10 +58,6 @@ final class CelEnvironment {
 
     @SuppressWarnings("deprecation") // The newer runtime copies lists, which loses the positions in a KeyedList.
     private static Cel environment(CelType oldSelf) {
-        List<CelFunctionDecl> declarations = new ArrayList<>();
-        List<CelFunctionBinding> bindings = new ArrayList<>();
-        quantities(declarations, bindings);
-        regularExpressions(declarations, bindings);
         return CelFactory.legacyCelBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
@@ -75,75 +65,23 @@ final class CelEnvironment {
                 .addVar("oldSelf", oldSelf)
                 .addCompilerLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets())
                 .addRuntimeLibraries(CelExtensions.optional(), CelExtensions.strings(), CelExtensions.sets())
-                .addFunctionDeclarations(declarations)
-                .addFunctionBindings(bindings)
+                .addFunctionDeclarations(
+                        CelFunctionDecl.newFunctionDeclaration(
+                                "quantity",
+                                CelOverloadDecl.newGlobalOverload("to_quantity", QUANTITY, SimpleType.STRING)),
+                        CelFunctionDecl.newFunctionDeclaration(
+                                "compareTo",
+                                CelOverloadDecl.newMemberOverload(
+                                        "compare_quantities", SimpleType.INT, QUANTITY, QUANTITY)))
+                .addFunctionBindings(
+                        CelFunctionBinding.from("to_quantity", String.class, CelEnvironment::quantity),
+                        CelFunctionBinding.from(
+                                "compare_quantities", Quantity.class, Quantity.class, (a, b) -> (long) a.compareTo(b)))
                 .build();
     }
 
-    private static void quantities(List<CelFunctionDecl> declarations, List<CelFunctionBinding> bindings) {
-        declarations.add(global("quantity", "string_to_quantity", QUANTITY, SimpleType.STRING));
-        bindings.add(CelFunctionBinding.from("string_to_quantity", String.class, CelEnvironment::quantity));
-        declarations.add(global("isQuantity", "is_quantity", SimpleType.BOOL, SimpleType.STRING));
-        bindings.add(CelFunctionBinding.from(
-                "is_quantity", String.class, text -> Quantity.parse(text).isPresent()));
-        declarations.add(member("isGreaterThan", "quantity_greater", SimpleType.BOOL, QUANTITY, QUANTITY));
-        bindings.add(binary("quantity_greater", (a, b) -> a.compareTo(b) > 0));
-        declarations.add(member("isLessThan", "quantity_less", SimpleType.BOOL, QUANTITY, QUANTITY));
-        bindings.add(binary("quantity_less", (a, b) -> a.compareTo(b) < 0));
-        declarations.add(member("compareTo", "quantity_compare", SimpleType.INT, QUANTITY, QUANTITY));
-        bindings.add(binary("quantity_compare", (a, b) -> (long) a.compareTo(b)));
-        declarations.add(member("add", "quantity_add", QUANTITY, QUANTITY, QUANTITY));
-        bindings.add(binary("quantity_add", (a, b) -> new Quantity(a.value().add(b.value()), a.suffix())));
-        declarations.add(member("sub", "quantity_sub", QUANTITY, QUANTITY, QUANTITY));
-        bindings.add(binary("quantity_sub", (a, b) -> new Quantity(a.value().subtract(b.value()), a.suffix())));
-        declarations.add(member("asInteger", "quantity_integer", SimpleType.INT, QUANTITY));
-        bindings.add(CelFunctionBinding.from(
-                "quantity_integer", Quantity.class, q -> q.value().longValueExact()));
-        declarations.add(member("isInteger", "quantity_is_integer", SimpleType.BOOL, QUANTITY));
-        bindings.add(CelFunctionBinding.from(
-                "quantity_is_integer",
-                Quantity.class,
-                q -> q.value().setScale(0, RoundingMode.DOWN).compareTo(q.value()) == 0));
-        declarations.add(member("sign", "quantity_sign", SimpleType.INT, QUANTITY));
-        bindings.add(CelFunctionBinding.from(
-                "quantity_sign", Quantity.class, q -> (long) q.value().signum()));
-    }
-
-    private static void regularExpressions(List<CelFunctionDecl> declarations, List<CelFunctionBinding> bindings) {
-        declarations.add(member("find", "string_find", SimpleType.STRING, SimpleType.STRING, SimpleType.STRING));
-        bindings.add(CelFunctionBinding.from("string_find", String.class, String.class, (text, pattern) -> {
-            Matcher matcher = Pattern.compile(pattern).matcher(text);
-            return matcher.find() ? matcher.group() : "";
-        }));
-        CelType strings = ListType.create(SimpleType.STRING);
-        declarations.add(member("findAll", "string_find_all", strings, SimpleType.STRING, SimpleType.STRING));
-        bindings.add(CelFunctionBinding.from(
-                "string_find_all",
-                String.class,
-                String.class,
-                (text, pattern) -> Pattern.compile(pattern)
-                        .matcher(text)
-                        .results()
-                        .map(m -> m.group())
-                        .toList()));
-    }
-
     private static Quantity quantity(String text) {
-        return Quantity.parse(text)
+        return Quantities.parse(text)
                 .orElseThrow(() -> new IllegalArgumentException("quantities must match the regular expression"));
-    }
-
-    private static CelFunctionBinding binary(String overload, CelFunctionOverload.Binary<Quantity, Quantity> function) {
-        return CelFunctionBinding.from(overload, Quantity.class, Quantity.class, function);
-    }
-
-    private static CelFunctionDecl global(String name, String overload, CelType result, CelType argument) {
-        return CelFunctionDecl.newFunctionDeclaration(
-                name, CelOverloadDecl.newGlobalOverload(overload, result, argument));
-    }
-
-    private static CelFunctionDecl member(String name, String overload, CelType result, CelType... arguments) {
-        return CelFunctionDecl.newFunctionDeclaration(
-                name, CelOverloadDecl.newMemberOverload(overload, result, arguments));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Prunes unknown fields and applies defaults according to a schema, in place. */
 public final class Structure {
@@ -21,7 +22,7 @@ public final class Structure {
             return;
         }
         if (value instanceof ObjectNode object) {
-            for (String name : List.copyOf(names(object))) {
+            for (String name : object.propertyStream().map(Map.Entry::getKey).toList()) {
                 String at = path.isEmpty() ? name : path + "." + name;
                 if (!schema.keeps(name)) {
                     unknown.add(at);
@@ -40,7 +41,7 @@ public final class Structure {
     /** Removes null fields, as decoding into a typed object does; a nullable field of the schema keeps its null. */
     public static void dropNulls(JsonNode value, Schema schema) {
         if (value instanceof ObjectNode object) {
-            for (String name : List.copyOf(names(object))) {
+            for (String name : object.propertyStream().map(Map.Entry::getKey).toList()) {
                 JsonNode child = object.get(name);
                 if (child.isNull() && !schema.field(name).nullable() && schema != Schema.UNTYPED) {
                     object.remove(name);
@@ -66,11 +67,5 @@ public final class Structure {
         } else if (value.isArray()) {
             value.forEach(item -> applyDefaults(item, schema.items()));
         }
-    }
-
-    private static List<String> names(ObjectNode object) {
-        List<String> names = new ArrayList<>(object.size());
-        object.fieldNames().forEachRemaining(names::add);
-        return names;
     }
 }

@@ -119,7 +119,7 @@ public final class Validation {
                 case "date-time" -> OffsetDateTime.parse(text);
                 case "byte" -> Base64.getDecoder().decode(text.getBytes(StandardCharsets.UTF_8));
                 case "quantity" -> {
-                    return Quantity.parse(text).isPresent();
+                    return Quantities.parse(text).isPresent();
                 }
                 default -> {}
             }
