@@ -128,6 +128,20 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>
@@ -489,7 +503,7 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <!-- CEL determines its version and scope. A test only reads the IDs of OTLP messages. -->
+          <!-- CEL determines its version and scope. Only its schemaless parser is used, and a test reads OTLP IDs. -->
           <ignoredDependencies>
             <ignoredDependency>com.google.protobuf:protobuf-java</ignoredDependency>
           </ignoredDependencies>

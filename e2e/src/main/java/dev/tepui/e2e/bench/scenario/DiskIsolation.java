@@ -15,13 +15,13 @@ import dev.tepui.e2e.bench.system.Measurement;
 import dev.tepui.e2e.bench.system.VolumePool;
 import dev.tepui.e2e.pool.StandalonePool;
 import dev.tepui.e2e.process.CloudVolume;
-import dev.tepui.e2e.process.DirectoryTree;
 import dev.tepui.testing.ChildProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.commons.io.FileUtils;
 
 /**
  * The scenarios of {@link DiskLatencies} in which a {@link SmallClient} runs beside work that can saturate the volumes.
@@ -95,7 +95,8 @@ record DiskIsolation(Size size, RandomItems table, TurnResults results) {
     /** Returns the size of the store that the member had. */
     private static long loseVolume(StandalonePool members) throws IOException {
         members.processes().get(REBUILT).stop(PATIENCE);
-        long bytes = DirectoryTree.sizeBytes(members.dataDirectory(REBUILT).resolve("store"));
+        long bytes = FileUtils.sizeOfDirectory(
+                members.dataDirectory(REBUILT).resolve("store").toFile());
         members.loseVolume(REBUILT);
         return bytes;
     }

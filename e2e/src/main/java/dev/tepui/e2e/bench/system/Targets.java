@@ -11,6 +11,7 @@ import dev.tepui.testing.ChildProcess;
 import dev.tepui.testing.Ports;
 import dev.tepui.testing.ProjectFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ public final class Targets implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Duration START_WITHIN = Duration.ofSeconds(60);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(20);
+    private static final Duration TRAINED_WITHIN = Duration.ofMinutes(5);
 
     private final ProjectFiles project;
     private final Path work;
@@ -91,7 +93,7 @@ public final class Targets implements AutoCloseable {
     private List<String> memberOptions(ProjectFiles checkout) {
         Path directory = work.resolve("aot-" + memberOptions.size());
         return memberOptions.computeIfAbsent(
-                checkout, key -> shares ? key.fastStartOptions() : AotCache.train(key, directory));
+                checkout, key -> shares ? key.fastStartOptions() : trainAotCache(key, directory));
     }
 
     /** See {@link Variant#parse}. */
@@ -373,5 +375,34 @@ public final class Targets implements AutoCloseable {
 
     private static Duration since(long started) {
         return Duration.ofNanos(System.nanoTime() - started);
+    }
+
+    /**
+     * Creates the AOT cache of the storage node, as the build of its image does. Runs the training for about a minute
+     * and returns the JVM options that use its cache.
+     */
+    private static List<String> trainAotCache(ProjectFiles project, Path work) {
+        try {
+            Files.createDirectories(work);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Path cache = work.resolve("storage-node.aot");
+        Path log = work.resolve("training.log");
+        List<String> arguments = new ArrayList<>(project.storageNodeOptions());
+        arguments.addAll(List.of(
+                "@" + project.root().resolve("storage-node/training.options"),
+                "-XX:AOTCacheOutput=" + cache,
+                "-cp",
+                project.storageNodeClassPath(),
+                "dev.tepui.storage.node.training.TrainingRun",
+                work.resolve("training").toString()));
+        ChildProcess training = ChildProcess.startJava(arguments, project.storageNodeEnvironment(), work, log);
+        if (!training.awaitExit(TRAINED_WITHIN) || training.exitCode() != 0) {
+            training.kill();
+            throw new IllegalStateException("the training run for the AOT cache failed; see " + log);
+        }
+        // A cache that cannot be used fails the start, instead of distorting the results.
+        return List.of("-XX:AOTCache=" + cache, "-XX:AOTMode=on");
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Mounts size-limited tmpfs file systems on directories, so that tests can fill a volume. Requires permission to mount.
@@ -40,7 +41,7 @@ public final class SmallVolumes implements AutoCloseable {
      * @throws MissingPrerequisiteException if mounting is not permitted on this machine
      */
     void mount(Path directory, int mebibytes) {
-        mountOfSize(directory, DirectoryTree.sizeBytes(directory) + ((long) mebibytes << 20));
+        mountOfSize(directory, FileUtils.sizeOfDirectory(directory.toFile()) + ((long) mebibytes << 20));
     }
 
     /** Like {@link #mount}, but with a total size in bytes. */
