@@ -125,4 +125,10 @@ class RandomChangesTest {
     void shouldReleaseNoPodWhenTheOnlyUpdatedOnesAreRemoved() {
         assertThatCode(new RandomUser(838_147_657)::run).doesNotThrowAnyException();
     }
+
+    @Test
+    void shouldGiveNoNewCellTheUnboundClaimsOfAWithdrawnClass() {
+        assertThatCode(new RandomUser(660_000_849).withFailingExpansions()::runWithAccidents)
+                .doesNotThrowAnyException();
+    }
 }

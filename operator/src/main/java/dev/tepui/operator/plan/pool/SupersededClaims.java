@@ -4,6 +4,8 @@ import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
+import dev.tepui.crd.volume.VolumeRetention;
+import dev.tepui.crd.volume.VolumeSelection;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
@@ -13,7 +15,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 
-/** Selects the PVCs of removed members that {@code spec.storage.whenScaled: Delete} deletes. Pure. */
+/**
+ * Selects the PVCs of removed members to delete: all with {@code spec.storage.whenScaled: Delete}, and otherwise those
+ * that hold nothing. Pure.
+ */
 final class SupersededClaims {
     private SupersededClaims() {}
 
@@ -22,8 +27,9 @@ final class SupersededClaims {
             ObservedPool observed, CellScalingPlan scaling, MemberChangePlan change) {
         StoragePool pool = observed.pool();
         ChangeSafety safety = new ChangeSafety(observed);
-        if (!PoolStorage.DELETE.equals(pool.getSpec().getStorage().whenScaled())
-                || !Member.areBootstrapped(pool)
+        boolean deletesData =
+                PoolStorage.DELETE.equals(pool.getSpec().getStorage().whenScaled());
+        if (!Member.areBootstrapped(pool)
                 || safety.currentPlacement().isEmpty()
                 || !safety.areOnlyVoters(Member.of(pool))) {
             return List.of();
@@ -38,11 +44,26 @@ final class SupersededClaims {
                         .map(Member::pod)
                         .toList();
         return observed.volumes().formerClaims().stream()
-                .filter(claim -> !claim.isMarkedForDeletion() && (DataVolume.isEmpty(claim) || isLabelled(claim, pool)))
+                .filter(claim -> !claim.isMarkedForDeletion())
+                .filter(claim ->
+                        deletesData ? DataVolume.isEmpty(claim) || isLabelled(claim, pool) : isUnused(claim, observed))
                 .filter(claim -> !placed.contains(VolumeLabels.podOf(claim)))
                 .filter(claim -> !starting.contains(VolumeLabels.podOf(claim)))
                 .filter(claim -> isStopped(claim, observed))
                 .toList();
+    }
+
+    /**
+     * A PVC that never had a volume would give a later member the class and size of an outdated template. One for which
+     * a user has selected or reserved a volume is about to get data.
+     */
+    private static boolean isUnused(PersistentVolumeClaim claim, ObservedPool observed) {
+        return DataVolume.isEmpty(claim)
+                && claim.getSpec().getSelector() == null
+                && observed.volumes().known().stream()
+                        .noneMatch(volume -> VolumeSelection.claimOf(volume)
+                                        .equals(claim.getMetadata().getName())
+                                && !new VolumeRetention(volume).isReleased());
     }
 
     private static boolean isLabelled(PersistentVolumeClaim claim, StoragePool pool) {
