@@ -41,7 +41,7 @@ reasons:
   PoolNotReady:
     Table: Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
     Backup: Ready=False, Reconciling=True, ACK.ResourceSynced=False
-    action: Check the `Ready` condition of the StoragePool. A default pool appears within seconds.
+    action: Check the conditions of the StoragePool. A default pool appears within seconds.
     see: failures.md#first-steps
   PoolUnreachable:
     StoragePool: Ready=Unknown, Reconciling=True
@@ -176,7 +176,7 @@ reasons:
     see: pools.md#self-managed-pools
   LoadUnknown:
     StoragePool: Autoscaling=Unknown
-    action: Wait, or upgrade the members.
+    action: Wait.
     see: pools.md#autoscaling
   ExpandingVolumes:
     StoragePool: Reconciling=True
@@ -421,6 +421,14 @@ reasons:
     StoragePool: Stalled=True
     action: Correct the spec, or the permission, quota or policy in the message.
     see: pools.md#pod-and-service-templates
+  UnsupportedRelease:
+    StoragePool: Reconciling=True, Stalled=True
+    action: Remove `spec.image`, or set it to the operator's release. Then wait for the maintenance window, if any.
+    see: install.md#upgrade
+  RestartingTogether:
+    StoragePool: Reconciling=True
+    action: Wait. If the pool does not become ready, check the pods in the message.
+    see: install.md#upgrade
   PodsImpossible:
     StoragePool: Ready=False, Stalled=True
     action: Correct the fields or the Secret in the message.

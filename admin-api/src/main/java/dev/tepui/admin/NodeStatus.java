@@ -79,6 +79,10 @@ public record NodeStatus(
         return quorum == null ? List.of() : quorum.stopped();
     }
 
+    public boolean leadsCatalogue() {
+        return groups.stream().anyMatch(group -> group.group() == CATALOGUE_GROUP && group.isLeader());
+    }
+
     /**
      * Where migrations, imports and exports may use a node's credentials.
      *

@@ -24,10 +24,9 @@ import java.util.stream.Stream;
  * @param vectorIndexes all vector indexes, including those being deleted; empty if there are none
  * @param timeToLive the TTL state; null if no item has ever expired
  * @param streamSinks the stream sinks, excluding those being removed; never null
- * @param autoscaling the autoscaling settings that the resource declares, with indexes by name; null if the pool's
- *     release does not report them
- * @param scaledUnits all autoscaled capacity settings, regardless of their origin; null if {@code autoscaling} is
- * @param continuousBackups the state of point-in-time recovery; null if the pool's release does not report it
+ * @param autoscaling the autoscaling settings that the resource declares, with indexes by name
+ * @param scaledUnits all autoscaled capacity settings, regardless of their origin
+ * @param continuousBackups the state of point-in-time recovery
  * @param restore the progress of a restore or import; null if none is in progress
  * @param restoreInPlace never null
  * @param policies problems with the resource policies; null if there is nothing to report

@@ -5,7 +5,6 @@ import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.operator.apply.FinalizerRemover;
 import dev.tepui.operator.apply.VolumeExpiry;
 import dev.tepui.operator.metrics.BackupMetrics;
-import dev.tepui.operator.metrics.BuildMetrics;
 import dev.tepui.operator.metrics.ResourceMetrics;
 import dev.tepui.operator.observe.NamespaceClaims;
 import dev.tepui.operator.observe.VolumeInventory;
@@ -17,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.processing.Controller;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ApplicationConfig;
 import io.quarkus.runtime.Quarkus;
@@ -149,7 +149,7 @@ public class OperatorMain implements QuarkusApplication {
         }
         try {
             StartupRetry.run(claims::follow);
-            ControllerStartup.run(operator);
+            startControllers(operator);
         } catch (RuntimeException e) {
             LOG.error(
                     StartupRetry.isMisconfiguration(e)
@@ -171,19 +171,19 @@ public class OperatorMain implements QuarkusApplication {
 
     /** Registers the metrics that are available only after the controllers have started. */
     private void registerMetrics() {
-        ControllerStartup.controllers(operator)
+        controllers(operator)
                 .<Class<? extends HasMetadata>>map(
                         controller -> controller.getConfiguration().getResourceClass())
                 .distinct()
                 .forEach(type -> ResourceMetrics.register(metrics, HasMetadata.getKind(type), () -> cached(type)));
         BackupMetrics.register(metrics, () -> cached(Backup.class));
         BackupMetrics.registerSchedules(metrics, () -> cached(BackupSchedule.class), clock);
-        BuildMetrics.register(metrics, application.version().orElse("unknown"));
+        ResourceMetrics.registerBuildInfo(metrics, application.version().orElse("unknown"));
     }
 
     /** Returns each cached resource of a kind once, even if several controllers watch that kind. */
     private <T extends HasMetadata> Stream<T> cached(Class<T> type) {
-        return ControllerStartup.controllers(operator)
+        return controllers(operator)
                 .filter(controller -> controller.getConfiguration().getResourceClass() == type)
                 .limit(1)
                 .flatMap(controller -> controller
@@ -210,5 +210,38 @@ public class OperatorMain implements QuarkusApplication {
             }
             return Optional.of(StartupRetry.reason(e));
         }
+    }
+
+    /**
+     * Starts the informers of all controllers before any of them reconciles. Retries transient failures, and throws any
+     * other.
+     *
+     * <p>If one informer fails in {@link Operator#start}, Java Operator SDK 5.3.2 shuts down the executor of reconciles
+     * but leaves the other controllers running. A resource whose reconcile that executor rejects stays marked as in
+     * progress, so it is never reconciled again, even after a retry has started the operator. Informers can fail right
+     * after an installation, while the API server initializes its caches for the new CRDs.
+     */
+    private static void startControllers(Operator operator) throws InterruptedException {
+        StartupRetry.run(() -> startInformers(operator));
+        // Only leader election can still fail, and no controller reconciles before it succeeds.
+        StartupRetry.run(operator::start);
+    }
+
+    private static Stream<Controller<?>> controllers(Operator operator) {
+        return operator.getRegisteredControllers().stream().map(controller -> (Controller<?>) controller);
+    }
+
+    /** Skips the informers that already run. */
+    private static void startInformers(Operator operator) {
+        operator.getConfigurationService()
+                .getExecutorServiceManager()
+                .boundedExecuteAndWaitForAllToComplete(
+                        controllers(operator),
+                        controller -> {
+                            controller.getEventSourceManager().start();
+                            return null;
+                        },
+                        controller ->
+                                "informers-" + controller.getConfiguration().getName());
     }
 }

@@ -16,7 +16,6 @@ import dev.tepui.operator.apply.TableResources;
 import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.apply.TlsApplier;
 import dev.tepui.operator.apply.VolumeProtector;
-import dev.tepui.operator.backup.BackupSettings;
 import dev.tepui.operator.certificate.Certificates;
 import dev.tepui.operator.desired.DefaultGrowth;
 import dev.tepui.operator.desired.DefaultPool;
@@ -205,14 +204,14 @@ public class Wiring {
 
     @Produces
     @Singleton
-    PoolContentObserver poolContents(NodeClient nodes, AdminTokens tokens, OperatorSettings settings, Clock clock) {
-        return new PoolContentObserver(nodes, tokens, settings.pool().refresh(), clock);
-    }
-
-    @Produces
-    @Singleton
     VolumeProtector volumeProtector(
-            KubernetesClient client, VolumeInventory volumes, PoolContentObserver contents, OperatorSettings settings) {
+            KubernetesClient client,
+            VolumeInventory volumes,
+            NodeClient nodes,
+            AdminTokens tokens,
+            OperatorSettings settings) {
+        PoolContentObserver contents =
+                new PoolContentObserver(nodes, tokens, settings.pool().refresh(), clock());
         return new VolumeProtector(client, volumes, contents, settings.undoPeriod());
     }
 
@@ -321,27 +320,19 @@ public class Wiring {
 
     @Produces
     @Singleton
-    BackupListCache backupLists(NodeClient nodes, Clock clock) {
-        return new BackupListCache(nodes, clock);
-    }
-
-    @Produces
-    @Singleton
     BackupObserver backupObserver(
-            BackupListCache lists, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings) {
-        return new BackupObserver(lists, tokens, claims, settings.backup().refresh());
+            NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings, Clock clock) {
+        return new BackupObserver(
+                new BackupListCache(nodes, clock),
+                tokens,
+                claims,
+                settings.backup().refresh());
     }
 
     @Produces
     @Singleton
     BackupApplier backupApplier(NodeClient nodes) {
         return new BackupApplier(nodes);
-    }
-
-    @Produces
-    @Singleton
-    BackupSettings backupSettings(OperatorSettings settings) {
-        return new BackupSettings(settings.backup().refresh());
     }
 
     /** Per-resource metrics would grow with the number of tables, and the SDK's default metrics fail to start here. */

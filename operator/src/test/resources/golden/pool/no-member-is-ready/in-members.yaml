@@ -2,6 +2,7 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16}
     zone: a
     formed: true
     poolId: pool-uid
@@ -10,6 +11,7 @@ answers:
     groups: [{group: -1, role: LEADER}, {group: 0, role: LEADER}, {group: 1, role: LEADER}, {group: 2, role: LEADER}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     zone: b
     formed: true
     poolId: pool-uid
@@ -17,6 +19,7 @@ answers:
     notReady: [the vector indexes are still loading]
   default-c-0.default-members.shop.svc:
     node: default-c-0
+    poolVersion: {current: 15, known: 16}
     zone: c
     formed: true
     poolId: pool-uid

@@ -3,6 +3,7 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16, keptBackBy: [default-c-0.default-members.shop.svc]}
     objectStore: {configured: true}
     zone: a
     pool: default
@@ -10,11 +11,11 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    poolVersion: {current: 1, known: 2, keptBackBy: [default-c-0.default-members.shop.svc]}
     timeToLive: {sweepRate: 2000, paused: false}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     objectStore: {configured: true, failure: "object store: bucket backups (AWS, region us-east-1): cannot list : there is no such bucket; create it or correct its name [404 NoSuchBucket: none]"}
     zone: b
     pool: default
@@ -26,6 +27,7 @@ answers:
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
     node: default-c-0
+    poolVersion: {current: 15, known: 16}
     objectStore: {configured: false}
     zone: c
     pool: default

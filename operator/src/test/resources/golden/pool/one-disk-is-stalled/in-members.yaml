@@ -2,6 +2,7 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16}
     zone: a
     formed: true
     poolId: pool-uid
@@ -13,6 +14,7 @@ answers:
     - {group: 2, role: LEADER, peers: [a, b, c]}
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     zone: b
     formed: true
     poolId: pool-uid
@@ -24,6 +26,7 @@ answers:
     - {group: 2, role: FOLLOWER}
   default-c-0.default-members.shop.svc:
     node: default-c-0
+    poolVersion: {current: 15, known: 16}
     zone: c
     formed: true
     poolId: pool-uid

@@ -3,6 +3,7 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16}
     zone: a
     pool: default
     formed: true

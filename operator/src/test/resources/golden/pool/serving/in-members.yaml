@@ -3,17 +3,18 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16, keptBackBy: [default-c-0.default-members.shop.svc]}
     zone: a
     pool: default
     formed: true
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    poolVersion: {current: 1, known: 2, keptBackBy: [default-c-0.default-members.shop.svc]}
     timeToLive: {sweepRate: 2000, paused: false}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     zone: b
     pool: default
     formed: true
@@ -24,6 +25,7 @@ answers:
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
     node: default-c-0
+    poolVersion: {current: 15, known: 16}
     zone: c
     pool: default
     formed: true

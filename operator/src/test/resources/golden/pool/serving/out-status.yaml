@@ -38,7 +38,7 @@ selector: "app.kubernetes.io/name=tepui-storage-node,tepui.dev/pool=default,tepu
 storage:
   size: 10Gi
 version:
-  current: 1
+  current: 15
   keptBackBy:
   - default-c-0.default-members.shop.svc
 zoneNames: "a,b,c"

@@ -3,6 +3,7 @@ asked: true
 answers:
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     zone: b
     pool: default
     formed: true

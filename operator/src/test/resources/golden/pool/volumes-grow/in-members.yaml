@@ -3,6 +3,7 @@ asked: true
 answers:
   default-a-0.default-members.shop.svc:
     node: default-a-0
+    poolVersion: {current: 15, known: 16}
     zone: a
     pool: default
     formed: true
@@ -14,6 +15,7 @@ answers:
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
+    poolVersion: {current: 15, known: 16}
     zone: b
     pool: default
     formed: true
@@ -25,6 +27,7 @@ answers:
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
     node: default-c-0
+    poolVersion: {current: 15, known: 16}
     zone: c
     pool: default
     formed: true

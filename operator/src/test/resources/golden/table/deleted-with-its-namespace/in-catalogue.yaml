@@ -13,3 +13,4 @@ arn: arn:aws:dynamodb:us-east-1:000000000000:table/orders
 createdAt: 1764000000.125
 itemCount: 3
 sizeBytes: 4096
+autoscaling: {}

@@ -15,6 +15,7 @@ spec:
     caSecretRef: {name: eu-west-1-ca}
 status:
   formed: true
+  version: {current: 15}
   poolID: pool-uid
   regions:
   - {region: eu-west-1, reachable: true}

@@ -16,3 +16,4 @@ itemCount: 3
 sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: ACTIVE, OldestChangeAt: 1795435130}
+autoscaling: {}

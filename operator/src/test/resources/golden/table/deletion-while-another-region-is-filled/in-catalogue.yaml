@@ -16,3 +16,4 @@ itemCount: 3
 sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: CREATING}
+autoscaling: {}

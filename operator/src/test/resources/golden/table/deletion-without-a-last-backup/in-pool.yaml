@@ -12,6 +12,7 @@ spec:
   - name: c
 status:
   formed: true
+  version: {current: 15}
   poolID: pool-uid
   conditions:
   - type: Ready

@@ -22,3 +22,4 @@ streamSinks:
 - definition: {name: audit, url: https://audit, timeoutSeconds: 30, deadLetterUrl: http://letters, batchSize: 1, eventNames: [INSERT, REMOVE], streamViewType: KEYS_ONLY, maximumRetryAttempts: 5, maximumRecordAgeInSeconds: 3600}
   status: ACTIVE
   oldestSeconds: 0
+autoscaling: {}

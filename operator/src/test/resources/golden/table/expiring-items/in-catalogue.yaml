@@ -13,3 +13,4 @@ createdAt: 1764000000.125
 itemCount: 3
 sizeBytes: 4096
 timeToLive: {status: ENABLED, attributeName: expires, deletedItems: 41, lagSeconds: 2, lastSweepAt: 1764000100}
+autoscaling: {}

@@ -30,3 +30,4 @@ sizeBytes: 4096
 globalSecondaryIndexes:
 - {name: by-state, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 100, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/orders/index/by-state"}
 - {name: by-day, status: CREATING, backfilling: true, backfillPercent: 42, itemCount: 2, sizeBytes: 100, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/orders/index/by-day"}
+autoscaling: {}

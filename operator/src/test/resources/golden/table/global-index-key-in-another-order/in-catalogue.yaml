@@ -25,3 +25,4 @@ itemCount: 3
 sizeBytes: 4096
 globalSecondaryIndexes:
 - {name: by-day, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 100, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/orders/index/by-day"}
+autoscaling: {}

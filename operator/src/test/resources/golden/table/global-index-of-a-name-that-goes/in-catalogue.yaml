@@ -15,3 +15,4 @@ itemCount: 3
 sizeBytes: 4096
 globalSecondaryIndexes:
 - {name: by-state, status: DELETING, backfilling: false, itemCount: 2, sizeBytes: 100, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/orders/index/by-state"}
+autoscaling: {}

@@ -11,7 +11,7 @@ spec:
 status:
   formed: true
   poolID: pool-uid
-  version: {current: 11, target: 11}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

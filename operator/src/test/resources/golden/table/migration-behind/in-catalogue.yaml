@@ -19,3 +19,4 @@ migration:
   phase: Following
   lagSeconds: 61
   lastVerification: {completionTime: 1795430000, itemsCompared: 3, differences: 1, repaired: 1}
+autoscaling: {}

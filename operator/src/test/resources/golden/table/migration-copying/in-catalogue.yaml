@@ -24,3 +24,4 @@ migration:
   segments: 8
   changesApplied: 4
   lastSourceWriteTime: 1795435100
+autoscaling: {}

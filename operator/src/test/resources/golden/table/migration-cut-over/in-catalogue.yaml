@@ -21,3 +21,4 @@ migration:
   cutoverTime: 1795435000
   reverseLagSeconds: 0
   lastVerification: {completionTime: 1795430000, itemsCompared: 3, differences: 1, repaired: 1}
+autoscaling: {}

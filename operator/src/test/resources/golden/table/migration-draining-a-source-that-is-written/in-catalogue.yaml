@@ -20,3 +20,4 @@ migration:
   lagSeconds: 1
   sourceStillWritten: true
   lastVerification: {completionTime: 1795430000, itemsCompared: 3, differences: 1, repaired: 1}
+autoscaling: {}

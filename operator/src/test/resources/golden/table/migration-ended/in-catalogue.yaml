@@ -20,3 +20,4 @@ migration:
   writable: true
   removed: true
   awaitsLateChanges: true
+autoscaling: {}

@@ -21,3 +21,4 @@ migration:
   removed: true
   awaitsLateChanges: true
   problem: {reason: AccessDenied, message: The source denies access.}
+autoscaling: {}

@@ -20,3 +20,4 @@ migration:
   lagSeconds: 400
   lastVerification: {completionTime: 1795430000, itemsCompared: 3, differences: 1, repaired: 1}
   problem: {reason: StreamDisabled, message: Enable the stream of the source.}
+autoscaling: {}

@@ -18,3 +18,4 @@ migration:
   definition: {source: {tableName: orders, region: eu-west-1}, reverseReplication: false, primary: Target}
   phase: CutOver
   writable: true
+autoscaling: {}

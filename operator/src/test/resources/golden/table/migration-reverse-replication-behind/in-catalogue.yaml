@@ -19,3 +19,4 @@ migration:
   phase: CutOver
   writable: true
   reverseLagSeconds: 90
+autoscaling: {}

@@ -20,3 +20,4 @@ migration:
   writable: true
   cutoverTime: 1795435000
   problem: {reason: SourceWrittenAfterCutover, message: The source was written.}
+autoscaling: {}

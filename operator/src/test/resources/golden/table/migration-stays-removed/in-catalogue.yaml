@@ -19,3 +19,4 @@ migration:
   phase: Copying
   removed: true
   problem: {reason: MigrationRemoved, message: Restore spec.migration to resume.}
+autoscaling: {}

@@ -20,3 +20,4 @@ migration:
   writable: true
   cutoverTime: 1795435000
   problem: {reason: LateChangesNotApplied, message: Writes arrived late.}
+autoscaling: {}

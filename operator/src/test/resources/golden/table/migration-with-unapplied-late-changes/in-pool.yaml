@@ -12,7 +12,7 @@ spec:
   - name: c
 status:
   formed: true
-  version: {current: 12}
+  version: {current: 15}
   poolID: pool-uid
   conditions:
   - type: Ready

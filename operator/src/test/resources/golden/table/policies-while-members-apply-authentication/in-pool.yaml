@@ -15,7 +15,7 @@ status:
   access: {authentication: Observe}
   formed: true
   poolID: pool-uid
-  version: {current: 5, known: 5}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

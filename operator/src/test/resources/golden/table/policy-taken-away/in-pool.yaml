@@ -13,7 +13,7 @@ spec:
 status:
   formed: true
   poolID: pool-uid
-  version: {current: 5, known: 5}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

@@ -15,3 +15,4 @@ createdAt: 1764000000.125
 itemCount: 3
 sizeBytes: 4096
 policies: {warnings: ['Statement[0]: has no effect, since its Resource is not this table.']}
+autoscaling: {}

@@ -16,3 +16,4 @@ createdAt: 1764000000.125
 itemCount: 3
 sizeBytes: 4096
 continuousBackups: {enabled: true, recoveryPeriodInDays: 7, earliest: 1794830400, latest: 1795435140}
+autoscaling: {}

@@ -18,3 +18,4 @@ itemCount: 3
 sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: ACTIVE, OldestChangeAt: 1795435198.5, LastEqualAt: 1795420000.5}
+autoscaling: {}

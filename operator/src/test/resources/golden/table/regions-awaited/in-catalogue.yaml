@@ -18,3 +18,4 @@ itemCount: 0
 sizeBytes: 0
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: CREATING, ReplicaStatusDescription: eu-west-1 has not responded}
+autoscaling: {}

@@ -18,3 +18,4 @@ itemCount: 3
 sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: ACTIVE, ReplicaStatusDescription: it does not answer, OldestChangeAt: 1795434900.5}
+autoscaling: {}

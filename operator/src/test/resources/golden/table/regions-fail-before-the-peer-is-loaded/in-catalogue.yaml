@@ -19,3 +19,4 @@ sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: CREATION_FAILED, ReplicaStatusDescription: The pool has no peer eu-west-1}
 - {RegionName: ap-south-1, ReplicaStatus: CREATING}
+autoscaling: {}

@@ -19,3 +19,4 @@ sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: CREATION_FAILED, ReplicaStatusDescription: both tables had items before they knew of each other}
 - {RegionName: ap-south-1, ReplicaStatus: CREATING}
+autoscaling: {}

@@ -19,7 +19,7 @@ status:
   regions: [{region: eu-west-1, reachable: true}]
   formed: true
   poolID: pool-uid
-  version: {current: 6}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

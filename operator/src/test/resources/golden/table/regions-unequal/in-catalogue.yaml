@@ -18,3 +18,4 @@ itemCount: 3
 sizeBytes: 4096
 Replicas:
 - {RegionName: eu-west-1, ReplicaStatus: ACTIVE, LastEqualAt: 1795235200.5}
+autoscaling: {}

@@ -16,7 +16,7 @@ spec:
 status:
   formed: true
   poolID: pool-uid
-  version: {current: 6}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

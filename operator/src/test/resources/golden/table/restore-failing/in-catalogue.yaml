@@ -15,3 +15,4 @@ createdAt: 1764000000.125
 itemCount: 3
 sizeBytes: 4096
 restore: {sourceBackupArn: "arn:aws:dynamodb:us-east-1:000000000000:table/orders/backup/01763990000000-0a1b2c3d", time: 1763990000, percent: 40, failure: "The object store answers 403 Forbidden."}
+autoscaling: {}

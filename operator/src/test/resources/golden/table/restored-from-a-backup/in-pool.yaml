@@ -14,7 +14,7 @@ status:
   formed: true
   poolID: pool-uid
   version:
-    current: 3
+    current: 15
   conditions:
   - type: Ready
     status: "True"

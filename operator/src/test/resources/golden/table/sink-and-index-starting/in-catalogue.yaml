@@ -34,3 +34,4 @@ streamSinks:
 - definition: {name: billing, url: "http://billing", timeoutSeconds: 10, batchSize: 100, eventNames: [INSERT, MODIFY, REMOVE], streamViewType: NEW_AND_OLD_IMAGES, maximumRetryAttempts: -1, maximumRecordAgeInSeconds: -1}
   status: STARTING
   oldestSeconds: 0
+autoscaling: {}

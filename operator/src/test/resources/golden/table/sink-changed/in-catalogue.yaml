@@ -18,3 +18,4 @@ streamSinks:
 - definition: {name: billing, url: "http://billing:8080/changes", timeoutSeconds: 10, batchSize: 100, eventNames: [INSERT, MODIFY, REMOVE], streamViewType: NEW_AND_OLD_IMAGES, maximumRetryAttempts: -1, maximumRecordAgeInSeconds: -1}
   status: ACTIVE
   oldestSeconds: 0
+autoscaling: {}

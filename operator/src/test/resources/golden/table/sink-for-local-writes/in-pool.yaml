@@ -12,7 +12,7 @@ spec:
   - name: c
 status:
   formed: true
-  version: {current: 10}
+  version: {current: 15}
   poolID: pool-uid
   conditions:
   - type: Ready

@@ -28,3 +28,4 @@ streamSinks:
   status: ACTIVE
   oldestSeconds: 0
   snapshot: {completed: false, percent: 37}
+autoscaling: {}

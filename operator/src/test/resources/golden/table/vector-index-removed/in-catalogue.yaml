@@ -32,3 +32,4 @@ sizeBytes: 4096
 vectorIndexes:
 - {name: by-text, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-text"}
 - {name: by-picture, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-picture"}
+autoscaling: {}

@@ -11,7 +11,7 @@ spec:
 status:
   formed: true
   poolID: pool-uid
-  version: {current: 8, target: 8}
+  version: {current: 15}
   conditions:
   - type: Ready
     status: "True"

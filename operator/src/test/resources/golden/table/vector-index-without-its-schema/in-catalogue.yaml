@@ -33,3 +33,4 @@ globalSecondaryIndexes:
 - {name: by-year, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-year"}
 vectorIndexes:
 - {name: by-text, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-text"}
+autoscaling: {}

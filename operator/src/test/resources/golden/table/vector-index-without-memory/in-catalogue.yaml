@@ -39,3 +39,4 @@ globalSecondaryIndexes:
 vectorIndexes:
 - {name: by-text, status: CREATING, backfilling: true, backfillPercent: 42, waitsForMemory: true, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-text"}
 - {name: by-picture, status: ACTIVE, backfilling: false, itemCount: 2, sizeBytes: 6151, arn: "arn:aws:dynamodb:us-east-1:000000000000:table/documents/index/by-picture"}
+autoscaling: {}

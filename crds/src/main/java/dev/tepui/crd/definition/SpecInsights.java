@@ -78,13 +78,6 @@ public final class SpecInsights {
         return true;
     }
 
-    /** Whether a spec enables Contributor Insights for the table or for an index. */
-    public static boolean isAnyEnabled(TableSpec spec) {
-        ObjectNode definition = CreateTableRequest.of(spec);
-        declare(spec, definition);
-        return definition.path(MEMBER).findValuesAsText(ACTION).contains(ENABLE);
-    }
-
     /** Whether the pool's list has a setting. The pool does not list what was never enabled. */
     public static boolean isSatisfied(JsonNode wanted, JsonNode present) {
         for (JsonNode setting : present) {

@@ -3,6 +3,7 @@ package dev.tepui.crd.generator;
 import static dev.tepui.crd.generator.Rule.rule;
 import static dev.tepui.crd.generator.SchemaPath.addRules;
 import static dev.tepui.crd.generator.SchemaPath.at;
+import static dev.tepui.crd.generator.SchemaPath.mapList;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -27,6 +28,22 @@ final class StoragePoolSchema {
             + " || has(oldSelf.status.initialReplicationGroups)"
             + " && self.spec.replicationGroups == oldSelf.status.initialReplicationGroups";
 
+    private static final String TLS = "spec.tls";
+    private static final long NAMES_MAX = 32L;
+    private static final long NAME_MAX_CHARS = 253L;
+    private static final String ENCRYPTION = "spec.encryption";
+    private static final String PEERS = "spec.peers";
+    private static final long PEERS_MAX = 16L;
+    /** A host name and a port. */
+    private static final long ENDPOINT_MAX_CHARS = 260L;
+
+    private static final String HOST =
+            "([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*"
+                    + "|\\\\[[0-9A-Fa-f:.]+\\\\])";
+    /** 1 to 65535. */
+    private static final String PORT =
+            "([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]" + "|6553[0-5])";
+
     private StoragePoolSchema() {}
 
     static void refine(JSONSchemaProps root) {
@@ -37,11 +54,11 @@ final class StoragePoolSchema {
         fieldsOfAFormedPool(root);
         migrationSources(root);
         TemplateSchema.refine(root);
-        PeerSchema.refine(root);
+        refinePeers(root);
         SharingSchema.refine(root);
         ObjectStoreSchema.refine(root);
-        TlsSchema.refine(root);
-        EncryptionSchema.refine(root);
+        refineTls(root);
+        refineEncryption(root);
     }
 
     private static void migrationSources(JSONSchemaProps root) {
@@ -212,5 +229,89 @@ final class StoragePoolSchema {
                                 "storageClassName cannot change while the pool bootstraps. Retry when"
                                         + " status.membership appears")
                         .pointingAt("spec.storage.storageClassName"));
+    }
+
+    /** Adds validation rules for the TLS settings of a StoragePool. */
+    private static void refineTls(JSONSchemaProps root) {
+        at(root, TLS + ".plainPort").setEnum(SchemaPath.enumOf("Open", "Closed"));
+        at(root, TLS + ".names").setXKubernetesListType("set");
+        at(root, TLS + ".names").setMaxItems(NAMES_MAX);
+        at(root, TLS + ".names[]").setMaxLength(NAME_MAX_CHARS);
+        addRules(
+                at(root, TLS + ".names[]"),
+                rule(
+                        "self.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
+                        "A name must be a lower-case DNS name, optionally starting with '*.', or an IPv4 address,"
+                                + " without a scheme, a port or a path"));
+        addRules(
+                at(root, TLS),
+                rule(
+                        "!has(self.secretRef) || !has(self.names) || size(self.names) == 0",
+                        "names and secretRef are mutually exclusive: names applies only to the certificate that the"
+                                + " operator issues. Remove names, and add them to your own certificate"));
+    }
+
+    /** Adds validation rules for the encryption settings of a StoragePool. */
+    private static void refineEncryption(JSONSchemaProps root) {
+        addRules(
+                root,
+                rule(
+                                "!has(oldSelf.status) || !has(oldSelf.status.poolID)"
+                                        + " || !has(oldSelf.spec.encryption) || has(self.spec.encryption)",
+                                "encryption cannot be removed after the pool has bootstrapped: the members need the"
+                                        + " keys to read their files. For unencrypted data, export the tables or copy"
+                                        + " them to another pool")
+                        .pointingAt("spec"));
+        addRules(
+                at(root, ENCRYPTION),
+                rule("!has(self.vault) || !has(self.kms)", "vault and kms are mutually exclusive: remove one of them"));
+        for (String url : List.of(ENCRYPTION + ".vault.address", ENCRYPTION + ".kms.endpoint")) {
+            addRules(
+                    at(root, url),
+                    rule(
+                            "self.matches('^https?://[^/?#@\\\\s]+/?$')",
+                            "must be an http or https URL with only a host and an optional port: remove any"
+                                    + " credentials, path, query or fragment"));
+        }
+        for (String name : List.of("key", "role", "transitPath", "loginPath", "namespace")) {
+            addRules(
+                    at(root, ENCRYPTION + ".vault." + name),
+                    rule(
+                            "self.matches('^[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*$')",
+                            name + " may contain only letters, digits, dots, hyphens and underscores, with"
+                                    + " single slashes between path segments"));
+        }
+        addRules(
+                at(root, ENCRYPTION + ".kms.keyARN"),
+                rule(
+                        "self.matches('^arn:aws[a-z-]*:kms:[a-z0-9-]+:[0-9]+:(key|alias)/[A-Za-z0-9/_-]+$')",
+                        "keyARN must be the ARN of a KMS key or alias, such as"
+                                + " arn:aws:kms:eu-central-1:111122223333:alias/tepui"));
+    }
+
+    /** Adds validation rules for the region of a StoragePool and for its peers. */
+    private static void refinePeers(JSONSchemaProps root) {
+        region(at(root, "spec.region"));
+        region(at(root, PEERS + "[].region"));
+        mapList(at(root, PEERS), "region");
+        at(root, PEERS).setMaxItems(PEERS_MAX);
+        at(root, PEERS + "[].endpoint").setMaxLength(ENDPOINT_MAX_CHARS);
+        addRules(
+                at(root, PEERS + "[].endpoint"),
+                rule(
+                        "self.matches('^" + HOST + ":" + PORT + "$')",
+                        "endpoint must be host:port without a scheme or a path, such as tepui.eu.example.com:8030"));
+        mapList(at(root, "status.regions"), "region");
+        at(root, "spec.regionServiceTemplate.spec.type")
+                .setDescription("The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`."
+                        + " Defaults to `LoadBalancer`.");
+        at(root, "spec.regionServiceTemplate.spec.loadBalancerSourceRanges")
+                .setDescription("The client CIDRs that may connect to the load balancer, if the provider supports this."
+                        + " Members reject connections without a peer's certificate in any case.");
+    }
+
+    private static void region(JSONSchemaProps region) {
+        region.setPattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$");
+        region.setMaxLength(32L);
     }
 }

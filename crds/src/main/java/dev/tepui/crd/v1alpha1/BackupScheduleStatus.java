@@ -3,26 +3,17 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.kubernetes.api.model.Condition;
-import java.util.List;
 
 /** Observed schedule. Written by the operator only. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public final class BackupScheduleStatus {
-
-    @JsonPropertyDescription("The current conditions, starting with `Ready`.")
-    private List<Condition> conditions;
+public final class BackupScheduleStatus extends ResourceStatus {
 
     @JsonPropertyDescription("The name of this schedule's newest available Backup.")
     private String lastBackup;
 
     @JsonPropertyDescription("The recovery point of `lastBackup`, in RFC 3339 format.")
     private String lastBackupDateTime;
-
-    @JsonPropertyDescription(
-            "The value of the annotation `tepui.dev/reconcile-requested-at` that the operator handled last.")
-    private String lastHandledReconcileAt;
 
     @JsonPropertyDescription("The most recent scheduled time for which a Backup was created, in RFC 3339 format.")
     private String lastScheduleDateTime;
@@ -41,18 +32,6 @@ public final class BackupScheduleStatus {
             + " schedule is suspended or invalid.")
     private String nextScheduleDateTime;
 
-    @JsonPropertyDescription(
-            "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
-    private Long observedGeneration;
-
-    public List<Condition> getConditions() {
-        return conditions;
-    }
-
-    public void setConditions(List<Condition> conditions) {
-        this.conditions = conditions;
-    }
-
     public String getLastBackup() {
         return lastBackup;
     }
@@ -67,14 +46,6 @@ public final class BackupScheduleStatus {
 
     public void setLastBackupDateTime(String lastBackupDateTime) {
         this.lastBackupDateTime = lastBackupDateTime;
-    }
-
-    public String getLastHandledReconcileAt() {
-        return lastHandledReconcileAt;
-    }
-
-    public void setLastHandledReconcileAt(String lastHandledReconcileAt) {
-        this.lastHandledReconcileAt = lastHandledReconcileAt;
     }
 
     public String getLastScheduleDateTime() {
@@ -115,13 +86,5 @@ public final class BackupScheduleStatus {
 
     public void setNextScheduleDateTime(String nextScheduleDateTime) {
         this.nextScheduleDateTime = nextScheduleDateTime;
-    }
-
-    public Long getObservedGeneration() {
-        return observedGeneration;
-    }
-
-    public void setObservedGeneration(Long observedGeneration) {
-        this.observedGeneration = observedGeneration;
     }
 }

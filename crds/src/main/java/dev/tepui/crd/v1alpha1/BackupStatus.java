@@ -3,13 +3,11 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.kubernetes.api.model.Condition;
-import java.util.List;
 
 /** The observed backup: the status fields of ACK's Backup, plus Tepui's own. Written only by the operator. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public final class BackupStatus {
+public final class BackupStatus extends ResourceStatus {
 
     @JsonPropertyDescription("The identity of the backup, in the format of AWS Controllers for Kubernetes (ACK).")
     private AckResourceMetadata ackResourceMetadata;
@@ -36,19 +34,8 @@ public final class BackupStatus {
             + " backups that a pool creates automatically have no Backup resource.")
     private String backupType;
 
-    @JsonPropertyDescription("The current conditions, starting with `Ready`.")
-    private List<Condition> conditions;
-
     @JsonPropertyDescription("The number of items in the backup. Absent until the backup is available.")
     private Long itemCount;
-
-    @JsonPropertyDescription(
-            "The value of the annotation `tepui.dev/reconcile-requested-at` that the operator handled last.")
-    private String lastHandledReconcileAt;
-
-    @JsonPropertyDescription(
-            "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
-    private Long observedGeneration;
 
     @JsonPropertyDescription("The name of the StoragePool that manages the backup.")
     private String pool;
@@ -109,36 +96,12 @@ public final class BackupStatus {
         this.backupType = backupType;
     }
 
-    public List<Condition> getConditions() {
-        return conditions;
-    }
-
-    public void setConditions(List<Condition> conditions) {
-        this.conditions = conditions;
-    }
-
     public Long getItemCount() {
         return itemCount;
     }
 
     public void setItemCount(Long itemCount) {
         this.itemCount = itemCount;
-    }
-
-    public String getLastHandledReconcileAt() {
-        return lastHandledReconcileAt;
-    }
-
-    public void setLastHandledReconcileAt(String lastHandledReconcileAt) {
-        this.lastHandledReconcileAt = lastHandledReconcileAt;
-    }
-
-    public Long getObservedGeneration() {
-        return observedGeneration;
-    }
-
-    public void setObservedGeneration(Long observedGeneration) {
-        this.observedGeneration = observedGeneration;
     }
 
     public String getPool() {

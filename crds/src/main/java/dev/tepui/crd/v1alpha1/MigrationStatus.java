@@ -64,38 +64,4 @@ public record MigrationStatus(
     public static final String DRAINING = "Draining";
     public static final String CUT_OVER = "CutOver";
     public static final String ROLLING_BACK = "RollingBack";
-
-    /** Creates the status of a migration without a Secret. */
-    public MigrationStatus(
-            String phase,
-            String message,
-            Long itemsCopied,
-            Long itemsTotal,
-            Integer segmentsDone,
-            Integer segments,
-            Long changesApplied,
-            Long lagSeconds,
-            Long reverseLagSeconds,
-            String lastSourceWriteTime,
-            Boolean sourceStillWritten,
-            String cutoverTime,
-            MigrationVerification lastVerification,
-            MigrationProblem problem) {
-        this(
-                phase,
-                message,
-                itemsCopied,
-                itemsTotal,
-                segmentsDone,
-                segments,
-                changesApplied,
-                lagSeconds,
-                reverseLagSeconds,
-                lastSourceWriteTime,
-                sourceStillWritten,
-                cutoverTime,
-                lastVerification,
-                problem,
-                null);
-    }
 }

@@ -17,10 +17,6 @@ public record PoolAccelerator(
         @JsonPropertyDescription("Serves the eventually consistent reads of DAX clients from the members' memory."
                 + " Defaults to no cache. A change causes a rolling restart.")
         PoolCache cache) {
-    /** Creates the settings of an accelerator without a cache. */
-    public PoolAccelerator(Boolean enabled) {
-        this(enabled, null);
-    }
 
     public PoolAccelerator {
         enabled = !Boolean.FALSE.equals(enabled);

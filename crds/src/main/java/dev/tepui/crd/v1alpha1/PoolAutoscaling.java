@@ -30,10 +30,6 @@ public record PoolAutoscaling(
                 + " operator removes this field afterwards. Requires `selfManaged`.")
         Integer zones) {
 
-    public PoolAutoscaling(Integer minCells, Integer maxCells) {
-        this(minCells, maxCells, null, null);
-    }
-
     public static boolean isSelfManaged(StoragePool pool) {
         PoolAutoscaling autoscaling = pool.getSpec().getAutoscaling();
         return autoscaling != null && Boolean.TRUE.equals(autoscaling.selfManaged());

@@ -64,18 +64,6 @@ public record PoolMembership(
         Finishing
     }
 
-    /** Creates a membership without a phase. */
-    public PoolMembership(
-            List<PoolZone> zones,
-            List<PoolZone> nextZones,
-            String replacing,
-            String message,
-            String storageClassName,
-            Quantity size,
-            List<Request> requests) {
-        this(zones, nextZones, replacing, message, storageClassName, size, requests, null, null, null, null);
-    }
-
     public PoolMembership {
         zones = zones == null ? List.of() : List.copyOf(zones);
         nextZones = nextZones == null ? List.of() : List.copyOf(nextZones);

@@ -44,24 +44,4 @@ public record PoolObjectStore(
         AzureContainer azure,
 
         @JsonPropertyDescription("Uses a bucket in Google Cloud Storage.")
-        GcsBucket gcs) {
-
-    /** An object store on S3 or on a volume. */
-    public PoolObjectStore(
-            S3Bucket s3,
-            ObjectStoreClaim volumeClaim,
-            List<String> allowedLocations,
-            PoolRecovery recovery,
-            Integer archiveIntervalSeconds) {
-        this(s3, volumeClaim, allowedLocations, recovery, archiveIntervalSeconds, null, null);
-    }
-    /** An object store with the default recovery policy and archive interval. */
-    public PoolObjectStore(S3Bucket s3, ObjectStoreClaim volumeClaim, List<String> allowedLocations) {
-        this(s3, volumeClaim, allowedLocations, null, null);
-    }
-
-    /** An object store in which imports and exports may use only the pool's own folder. */
-    public PoolObjectStore(S3Bucket s3, ObjectStoreClaim volumeClaim) {
-        this(s3, volumeClaim, null);
-    }
-}
+        GcsBucket gcs) {}

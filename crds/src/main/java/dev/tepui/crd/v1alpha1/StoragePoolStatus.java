@@ -3,7 +3,6 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.List;
 /** Observed pool. Written by the operator only. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public final class StoragePoolStatus {
+public final class StoragePoolStatus extends ResourceStatus {
 
     @JsonPropertyDescription("The endpoint for DAX clients. Absent until all members serve DAX.")
     private PoolAcceleratorStatus accelerator;
@@ -32,9 +31,6 @@ public final class StoragePoolStatus {
             "The current number of members in each zone. It differs from `spec.cells` while the pool is scaling.")
     private Integer cells;
 
-    @JsonPropertyDescription("The current conditions, starting with `Ready`.")
-    private List<Condition> conditions;
-
     @JsonPropertyDescription("The URL of the DynamoDB API for clients inside the cluster.")
     private String endpoint;
 
@@ -45,16 +41,8 @@ public final class StoragePoolStatus {
     @JsonPropertyDescription("The number of replication groups that currently have a leader.")
     private Integer groupsWithLeader;
 
-    @JsonPropertyDescription(
-            "The value of the annotation `tepui.dev/reconcile-requested-at` that the operator handled last.")
-    private String lastHandledReconcileAt;
-
     @JsonPropertyDescription("The desired number of members in all zones together.")
     private Integer members;
-
-    @JsonPropertyDescription(
-            "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
-    private Long observedGeneration;
 
     @JsonPropertyDescription("The unique ID with which the members bootstrap the pool. Once it is set,"
             + " `replicationGroups` and `region` in the spec are immutable.")
@@ -201,14 +189,6 @@ public final class StoragePoolStatus {
         this.selector = selector;
     }
 
-    public List<Condition> getConditions() {
-        return conditions;
-    }
-
-    public void setConditions(List<Condition> conditions) {
-        this.conditions = conditions;
-    }
-
     public String getEndpoint() {
         return endpoint;
     }
@@ -249,28 +229,12 @@ public final class StoragePoolStatus {
         this.groupsWithLeader = groupsWithLeader;
     }
 
-    public String getLastHandledReconcileAt() {
-        return lastHandledReconcileAt;
-    }
-
-    public void setLastHandledReconcileAt(String lastHandledReconcileAt) {
-        this.lastHandledReconcileAt = lastHandledReconcileAt;
-    }
-
     public Integer getMembers() {
         return members;
     }
 
     public void setMembers(Integer members) {
         this.members = members;
-    }
-
-    public Long getObservedGeneration() {
-        return observedGeneration;
-    }
-
-    public void setObservedGeneration(Long observedGeneration) {
-        this.observedGeneration = observedGeneration;
     }
 
     public String getPoolID() {

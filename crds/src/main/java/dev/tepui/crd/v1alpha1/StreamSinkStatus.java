@@ -27,9 +27,4 @@ public record StreamSinkStatus(
         SinkSnapshotStatus snapshot,
 
         @JsonPropertyDescription("The Secrets that the sink uses. Absent if it uses none.")
-        List<String> secretNames) {
-    /** The state of a sink without an initial snapshot or Secrets. */
-    public StreamSinkStatus(String name, String status, Long oldestSeconds, String lastFailure) {
-        this(name, status, oldestSeconds, lastFailure, null, null);
-    }
-}
+        List<String> secretNames) {}

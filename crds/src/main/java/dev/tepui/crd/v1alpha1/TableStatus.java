@@ -3,22 +3,18 @@ package dev.tepui.crd.v1alpha1;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 
 /** The observed table: the status fields of ACK's Table, plus Tepui's own. Written only by the operator. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public final class TableStatus {
+public final class TableStatus extends ResourceStatus {
 
     @JsonPropertyDescription("The identity of the table, in the format of AWS Controllers for Kubernetes (ACK).")
     private AckResourceMetadata ackResourceMetadata;
 
     @JsonPropertyDescription("Exists for compatibility with ACK and is never set.")
     private ArchivalSummary archivalSummary;
-
-    @JsonPropertyDescription("The current conditions, starting with `Ready`.")
-    private List<Condition> conditions;
 
     @JsonPropertyDescription("The recovery window of point-in-time recovery (PITR). Absent if PITR is disabled.")
     private ContinuousBackupsStatus continuousBackups;
@@ -38,19 +34,11 @@ public final class TableStatus {
     @JsonPropertyDescription("The ARN of the table's latest stream.")
     private String latestStreamARN;
 
-    @JsonPropertyDescription(
-            "The value of the annotation `tepui.dev/reconcile-requested-at` that the operator handled last.")
-    private String lastHandledReconcileAt;
-
     @JsonPropertyDescription("The label of the table's latest stream, which is a timestamp.")
     private String latestStreamLabel;
 
     @JsonPropertyDescription("The state of the live migration. Absent if the table has none.")
     private MigrationStatus migration;
-
-    @JsonPropertyDescription(
-            "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
-    private Long observedGeneration;
 
     @JsonPropertyDescription("The name of the StoragePool that holds the table.")
     private String pool;
@@ -118,14 +106,6 @@ public final class TableStatus {
         this.warmThroughputDescription = warmThroughputDescription;
     }
 
-    public String getLastHandledReconcileAt() {
-        return lastHandledReconcileAt;
-    }
-
-    public void setLastHandledReconcileAt(String lastHandledReconcileAt) {
-        this.lastHandledReconcileAt = lastHandledReconcileAt;
-    }
-
     public AckResourceMetadata getAckResourceMetadata() {
         return ackResourceMetadata;
     }
@@ -140,14 +120,6 @@ public final class TableStatus {
 
     public void setArchivalSummary(ArchivalSummary archivalSummary) {
         this.archivalSummary = archivalSummary;
-    }
-
-    public List<Condition> getConditions() {
-        return conditions;
-    }
-
-    public void setConditions(List<Condition> conditions) {
-        this.conditions = conditions;
     }
 
     public ContinuousBackupsStatus getContinuousBackups() {
@@ -213,14 +185,6 @@ public final class TableStatus {
 
     public void setMigration(MigrationStatus migration) {
         this.migration = migration;
-    }
-
-    public Long getObservedGeneration() {
-        return observedGeneration;
-    }
-
-    public void setObservedGeneration(Long observedGeneration) {
-        this.observedGeneration = observedGeneration;
     }
 
     public String getPool() {

@@ -30,6 +30,9 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class FakePool implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** The version of the previous release, which keeps no deleted tables. */
+    private static final int VERSION = 15;
+
     private static final int ADMIN_PORT = 8020;
     private static final int ADMIN_TLS_PORT = 8021;
     private static final List<String> ZONES = List.of("a", "b", "c");
@@ -44,7 +47,6 @@ public final class FakePool implements AutoCloseable {
     private final Set<String> superseded = ConcurrentHashMap.newKeySet();
     private final FakeBackups backups = new FakeBackups();
     private volatile CountDownLatch hanging = new CountDownLatch(0);
-    private volatile int version = 8;
     private volatile boolean isProtected;
 
     /**
@@ -119,11 +121,6 @@ public final class FakePool implements AutoCloseable {
     public JsonNode table(String table) {
         ObjectNode state = tables.get(table);
         return state == null ? MissingNode.getInstance() : state;
-    }
-
-    /** Raises the pool version that the members report, as after an upgrade. */
-    public void upgradeTo(int poolVersion) {
-        version = poolVersion;
     }
 
     /** Makes the members report an object store, encrypted files and required authentication. */
@@ -256,6 +253,7 @@ public final class FakePool implements AutoCloseable {
                         .equals("resource=" + table(name).path("resource").asText());
                 reply(exchange, owns ? tables.remove(name) : null);
             }
+            case "POST /v1/fences" -> reply(exchange, JSON.createObjectNode().put("token", 1));
             case "POST /v1/fences/check" -> checkFence(JSON.readTree(body), exchange);
             case "GET /v1/backups" -> reply(exchange, backups.all());
             case "POST /v1/backups" -> {
@@ -283,7 +281,7 @@ public final class FakePool implements AutoCloseable {
                 .put("poolId", formed.get(zone))
                 .put("ready", isFormed)
                 .put("version", "0.1.0");
-        status.putObject("poolVersion").put("current", version).putArray("keptBackBy");
+        status.putObject("poolVersion").put("current", VERSION).put("known", VERSION);
         if (isProtected) {
             status.putObject("objectStore").put("configured", true);
             status.putObject("encryption").put("key", "key-1").put("percent", 100);
@@ -335,6 +333,7 @@ public final class FakePool implements AutoCloseable {
                         beforeOrNull == null ? 0 : beforeOrNull.get("itemCount").asInt())
                 .put("sizeBytes", 0);
         state.set("definition", put.get("definition"));
+        state.set("autoscaling", put.get("autoscaling"));
         put.at("/definition/Replicas")
                 .forEach(replica -> state.withArray("Replicas")
                         .add(replica.<ObjectNode>deepCopy().put("ReplicaStatus", "ACTIVE")));

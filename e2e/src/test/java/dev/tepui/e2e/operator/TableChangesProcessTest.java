@@ -265,10 +265,6 @@ class TableChangesProcessTest {
         api.apply(
                 path,
                 MANIFEST.formatted("moved", "moved") + "  migration: {source: {tableName: old, region: eu-west-1}}\n");
-        operator.awaitReason(path, "Ready", "PoolNotReady");
-        assertThat(operator.pool().tableNames()).doesNotContain("moved");
-
-        operator.pool().upgradeTo(12);
         operator.awaitReason(path, "Ready", "Copying");
         operator.pool().advanceMigration("moved", "Following");
         operator.awaitReason(path, "MigrationSynced", "FollowingSource");

@@ -17,7 +17,6 @@ import dev.tepui.operator.plan.access.RememberedAccess;
 import dev.tepui.operator.status.AccessOutcome;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -62,7 +61,11 @@ public final class AccessApplier {
         remembered.put(pool, RememberedAccess.of(observed.pool(), plan.settings(), now));
         problems.addAll(plan.problems());
         for (FilledSecret filled : plan.filled()) {
-            tryWrite(pool, filled.secret(), () -> fill(filled, client)).ifPresent(problems::add);
+            tryWrite(
+                            pool,
+                            filled.secret(),
+                            () -> ApiWrites.attempt(() -> fill(filled, client), HttpURLConnection.HTTP_NOT_FOUND))
+                    .ifPresent(problems::add);
         }
         List<String> conflicts = new ArrayList<>();
         Secret settings = external.file()
@@ -76,7 +79,7 @@ public final class AccessApplier {
         if (observed.settings()
                 .filter(before -> isUrgentChange(before, settings))
                 .isPresent()) {
-            MountedFileRefresher.refresh(observed.pool(), clock.instant(), client);
+            PodAnnotator.refreshMountedFiles(observed.pool(), clock.instant(), client);
         }
         return new AccessOutcome(conflicts, rejected.stream().toList(), problems);
     }
@@ -107,8 +110,7 @@ public final class AccessApplier {
             LOG.infof(
                     "creating the client access key namespace=%s pool=%s secret=%s",
                     names.namespace(), names.name(), names.credentialsSecret());
-            tryWrite(names, wanted, () -> ResourceCreator.tryCreate(wanted, client))
-                    .ifPresent(problems::add);
+            tryWrite(names, wanted, () -> ApiWrites.tryCreate(wanted, client)).ifPresent(problems::add);
             present = client.resource(wanted).get();
         }
         return Optional.ofNullable(present)
@@ -128,18 +130,12 @@ public final class AccessApplier {
         Secret secret = filled.secret();
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         filled.data().forEach(data::put);
-        try {
-            if (new FieldEdit(Labels.OPERATOR, "data", data).tryWrite(secret, client)) {
-                LOG.infof(
-                        "filled in a client Secret namespace=%s secret=%s entries=%s",
-                        secret.getMetadata().getNamespace(),
-                        secret.getMetadata().getName(),
-                        filled.data().keySet());
-            }
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
+        if (new FieldEdit(Labels.OPERATOR, "data", data).tryWrite(secret, client)) {
+            LOG.infof(
+                    "filled in a client Secret namespace=%s secret=%s entries=%s",
+                    secret.getMetadata().getNamespace(),
+                    secret.getMetadata().getName(),
+                    filled.data().keySet());
         }
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
@@ -33,14 +32,7 @@ record FieldEdit(String manager, String part, ObjectNode fields) {
                 .withPatchType(PatchType.JSON_MERGE)
                 .withFieldManager(manager)
                 .build();
-        try {
-            client.resource(resource).patch(context, patch.toString());
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return false;
-            }
-            throw e;
-        }
+        return ApiWrites.attempt(
+                () -> client.resource(resource).patch(context, patch.toString()), HttpURLConnection.HTTP_CONFLICT);
     }
 }

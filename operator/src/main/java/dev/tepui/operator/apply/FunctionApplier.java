@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -70,15 +69,12 @@ public final class FunctionApplier {
                 "writing the runtime Secret of a function sink namespace=%s secret=%s",
                 secret.getMetadata().getNamespace(), secret.getMetadata().getName());
         if (secret.getMetadata().getResourceVersion() == null) {
-            ResourceCreator.tryCreate(secret, client);
+            ApiWrites.tryCreate(secret, client);
             return;
         }
-        try {
-            client.resource(secret).update();
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-        }
+        ApiWrites.attempt(
+                () -> client.resource(secret).update(),
+                HttpURLConnection.HTTP_CONFLICT,
+                HttpURLConnection.HTTP_NOT_FOUND);
     }
 }

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.SSABasedGenericKubernetesResourceMatcher;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -92,13 +91,7 @@ final class ObjectApplier {
         ObjectMeta metadata = desired.getMetadata();
         desired.setMetadata(precondition.apply(new ObjectMetaBuilder(metadata)).build());
         try {
-            write(desired, context);
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw e;
-            }
-            return false;
+            return ApiWrites.attempt(() -> write(desired, context), HttpURLConnection.HTTP_CONFLICT);
         } finally {
             desired.setMetadata(metadata);
         }

@@ -124,20 +124,13 @@ public final class OperatorCa {
                 .withType(TlsSecretData.TYPE)
                 .withData(TlsSecretData.encode(ca.data()))
                 .build();
-        try {
-            if (seenOrNull == null) {
-                client.resource(secret).create();
-            } else {
-                client.resource(secret)
-                        .lockResourceVersion(seenOrNull.getMetadata().getResourceVersion())
-                        .update();
-            }
-            return ca;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw e;
-            }
-            return read();
-        }
+        boolean isWritten = seenOrNull == null
+                ? ApiWrites.tryCreate(secret, client)
+                : ApiWrites.attempt(
+                        () -> client.resource(secret)
+                                .lockResourceVersion(seenOrNull.getMetadata().getResourceVersion())
+                                .update(),
+                        HttpURLConnection.HTTP_CONFLICT);
+        return isWritten ? ca : read();
     }
 }

@@ -24,7 +24,8 @@ final class PodDryRun {
      *     unknown
      */
     static Optional<String> rejection(StatefulSet wanted, Optional<StatefulSet> existing, KubernetesClient client) {
-        if (existing.filter(found -> Objects.equals(fingerprint(found), fingerprint(wanted)))
+        if (existing.filter(found ->
+                        Objects.equals(Annotations.templateFingerprint(found), Annotations.templateFingerprint(wanted)))
                 .isPresent()) {
             return Optional.empty();
         }
@@ -70,11 +71,5 @@ final class PodDryRun {
                         .endVolume()
                         .endSpec());
         return pod.build();
-    }
-
-    private static String fingerprint(StatefulSet statefulSet) {
-        return Optional.ofNullable(statefulSet.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(Annotations.TEMPLATE_FINGERPRINT))
-                .orElse(null);
     }
 }

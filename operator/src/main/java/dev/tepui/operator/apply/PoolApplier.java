@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.RecoveryPlan;
 import dev.tepui.crd.v1alpha1.PoolNetworkPolicy;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
@@ -42,9 +43,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -259,21 +258,17 @@ public final class PoolApplier {
     }
 
     static boolean delete(HasMetadata gone, DeletionPropagation dependents, KubernetesClient client) {
-        try {
-            // The library's interfaces offer no deletion with both options, but its implementation does.
-            Resource<?> locked = (Resource<?>)
-                    client.resource(gone).lockResourceVersion(gone.getMetadata().getResourceVersion());
-            locked.withPropagationPolicy(dependents).delete();
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw e;
-            }
+        // The library's interfaces offer no deletion with both options, but its implementation does.
+        Resource<?> locked = (Resource<?>)
+                client.resource(gone).lockResourceVersion(gone.getMetadata().getResourceVersion());
+        boolean isDeleted = ApiWrites.attempt(
+                () -> locked.withPropagationPolicy(dependents).delete(), HttpURLConnection.HTTP_CONFLICT);
+        if (!isDeleted) {
             LOG.infof(
                     "postponing the deletion of an object that changed concurrently kind=%s name=%s",
                     gone.getKind(), gone.getMetadata().getName());
-            return false;
         }
+        return isDeleted;
     }
 
     /**
@@ -295,19 +290,10 @@ public final class PoolApplier {
 
     /** Uses create instead of apply, so that one of two concurrent attempts fails and the token never changes. */
     private boolean create(Secret withoutToken, Context<StoragePool> context) {
-        byte[] token = newToken.get().getBytes(StandardCharsets.UTF_8);
         Secret secret = new SecretBuilder(withoutToken)
-                .withData(Map.of(PoolNames.TOKEN_KEY, Base64.getEncoder().encodeToString(token)))
+                .withData(TlsSecretData.encode(Map.of(PoolNames.TOKEN_KEY, newToken.get())))
                 .build();
-        try {
-            context.resourceOperations().create(secret);
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return false;
-            }
-            throw e;
-        }
+        return ApiWrites.attempt(() -> context.resourceOperations().create(secret), HttpURLConnection.HTTP_CONFLICT);
     }
 
     private void pushSettings(PoolPlan plan, PoolAccess access) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param attempt the SDK's attempt; empty when the client does not number its attempts
  * @param fence an opaque token from which the pool can determine whether a retry has superseded the attempt
- * @param tableId identifier of the table that the member has read; empty for a creation and in pools before version 9
+ * @param tableId identifier of the table that the member has read; empty for a creation
  */
 public record ProvisioningRequest(
         Tenancy tenancy, Optional<SdkAttempt> attempt, Optional<String> fence, Optional<String> tableId) {}

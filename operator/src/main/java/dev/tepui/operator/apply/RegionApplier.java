@@ -11,7 +11,7 @@ import dev.tepui.operator.desired.CertificateSecret;
 import dev.tepui.operator.desired.PeersFile;
 import dev.tepui.operator.desired.RegionResources;
 import dev.tepui.operator.naming.PoolNames;
-import dev.tepui.operator.observe.PeerSecrets;
+import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.plan.access.PeerPlan;
 import dev.tepui.operator.status.RegionOutcome;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -51,7 +51,7 @@ public final class RegionApplier {
     /** Writes any changes, and nothing otherwise. Must be called before members are started. */
     public RegionOutcome apply(StoragePool pool, Context<StoragePool> context) {
         PoolNames names = PoolNames.of(pool);
-        Optional<Secret> found = owned(Secret.class, names.regionCertificate(), context);
+        Optional<Secret> found = PoolObserver.cached(Secret.class, names.regionCertificate(), context);
         Map<String, String> before = found.map(TlsSecretData::in).orElse(Map.of());
         if (!PoolPeer.areWanted(pool)) {
             found.ifPresent(secret -> disconnectPeers(pool, secret, context));
@@ -60,7 +60,7 @@ public final class RegionApplier {
         RegionIdentity identity = identity(pool, before);
         PeerPlan plan = PeerPlan.of(
                 pool,
-                PeerSecrets.of(pool, context.getClient()),
+                PoolObserver.peerSecrets(pool, context.getClient()),
                 PeersFile.read(before.get(PoolNames.PEERS_KEY)),
                 identity.ca().bundle());
         List<String> conflicts = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class RegionApplier {
         boolean isSettled = conflicts.isEmpty() && rejected.isEmpty();
         if (found.isPresent()
                 && !before.entrySet().containsAll(TlsSecretData.in(secret).entrySet())) {
-            MountedFileRefresher.refresh(pool, clock.instant(), context.getClient());
+            PodAnnotator.refreshMountedFiles(pool, clock.instant(), context.getClient());
         }
         // Publishes the CA that was read, because a concurrent write may have won over the one generated here. Members
         // do not need this ConfigMap, so nothing waits for it.
@@ -88,9 +88,9 @@ public final class RegionApplier {
         Map<String, String> before = TlsSecretData.in(found);
         if (!PeersFile.NONE.json().equals(before.get(PoolNames.PEERS_KEY))) {
             ObjectApplier.replace(secret(pool, before, PeersFile.NONE), Optional.of(found), context);
-            MountedFileRefresher.refresh(pool, clock.instant(), context.getClient());
+            PodAnnotator.refreshMountedFiles(pool, clock.instant(), context.getClient());
         }
-        owned(Service.class, PoolNames.of(pool).regionService(), context)
+        PoolObserver.cached(Service.class, PoolNames.of(pool).regionService(), context)
                 .ifPresent(service -> context.getClient().resource(service).delete());
     }
 
@@ -140,11 +140,5 @@ public final class RegionApplier {
                     }
                 })
                 .ifPresent(rejected::add);
-    }
-
-    private static <T extends HasMetadata> Optional<T> owned(Class<T> type, String name, Context<StoragePool> context) {
-        return context.getSecondaryResourcesAsStream(type)
-                .filter(object -> name.equals(object.getMetadata().getName()))
-                .findFirst();
     }
 }

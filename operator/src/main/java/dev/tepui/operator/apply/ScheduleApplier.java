@@ -31,7 +31,7 @@ public final class ScheduleApplier {
                     backup.getMetadata().getNamespace(),
                     observed.name(),
                     backup.getMetadata().getName());
-            ResourceCreator.tryCreate(backup, client);
+            ApiWrites.tryCreate(backup, client);
         });
         plan.delete().forEach(backup -> deleteExpired(backup, client));
         switch (plan.proof()) {
@@ -58,7 +58,7 @@ public final class ScheduleApplier {
         Table table = VerificationTable.of(
                 observed.schedule(), restore.backup().getMetadata().getName(), original.get());
         // The table may be the schedule's own, which has not reached the cache yet.
-        Table existing = ResourceCreator.tryCreate(table, client)
+        Table existing = ApiWrites.tryCreate(table, client)
                 ? null
                 : client.resource(table).get();
         return existing == null || VerificationTable.isOf(observed.schedule(), existing)
@@ -68,7 +68,7 @@ public final class ScheduleApplier {
 
     /** A backup that is past its retention is not kept. One that has changed since the plan waits for the next. */
     private static void deleteExpired(Backup backup, KubernetesClient client) {
-        if (ResourceDeleter.tryDelete(backup, Annotations.OWN_DELETION_POLICY, Annotations.DELETE, client)) {
+        if (ApiWrites.tryDelete(backup, Annotations.OWN_DELETION_POLICY, Annotations.DELETE, client)) {
             LOG.infof(
                     "deleted a backup after its retention namespace=%s name=%s",
                     backup.getMetadata().getNamespace(), backup.getMetadata().getName());

@@ -66,7 +66,7 @@ public final class ScheduledBackups {
         Optional<ScheduleMembership> before = find(tenancy, entry.id(), client);
         try {
             if (before.isEmpty() && entry.membership().isPresent()) {
-                ResourceCreator.tryCreate(empty(tenancy), client);
+                ApiWrites.tryCreate(empty(tenancy), client);
             }
             if (!before.equals(entry.membership())) {
                 patch(tenancy, entry, client);

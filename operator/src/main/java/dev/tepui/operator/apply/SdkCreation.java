@@ -64,18 +64,13 @@ final class SdkCreation {
         if (!(pendingFence(table).map(check).orElse(null) instanceof NodeResponse.Conflict<TableState>)) {
             return false;
         }
-        try {
-            client.resource(table)
-                    .lockResourceVersion(table.getMetadata().getResourceVersion())
-                    .delete();
+        String version = table.getMetadata().getResourceVersion();
+        // After a conflict, the changed resource is reconciled again.
+        if (ApiWrites.attempt(
+                () -> client.resource(table).lockResourceVersion(version).delete(), HttpURLConnection.HTTP_CONFLICT)) {
             LOG.infof(
                     "deleted the Table of a superseded CreateTable request namespace=%s name=%s",
                     table.getMetadata().getNamespace(), table.getMetadata().getName());
-        } catch (KubernetesClientException e) {
-            // After a conflict, the changed resource is reconciled again.
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                throw e;
-            }
         }
         return true;
     }

@@ -2,28 +2,23 @@ package dev.tepui.operator.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.crd.v1alpha1.BackupSchedule;
-import dev.tepui.crd.v1alpha1.BackupScheduleStatus;
-import dev.tepui.crd.v1alpha1.BackupStatus;
-import dev.tepui.crd.v1alpha1.GlobalTable;
-import dev.tepui.crd.v1alpha1.GlobalTableStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.status.BackupStatusOf;
-import dev.tepui.operator.status.GlobalTableStatusOf;
+import dev.tepui.operator.failure.FailureText;
+import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.PoolStatusOf;
-import dev.tepui.operator.status.ScheduleStatusOf;
 import dev.tepui.operator.status.TableStatusOf;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,10 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 
 /** Writes the status of resources and records its changes as Events. Does nothing if the status is unchanged. */
 public final class StatusApplier {
+    private static final Logger LOG = Logger.getLogger(StatusApplier.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> CONDITION_TYPES =
             Arrays.stream(ConditionType.values()).map(ConditionType::value).collect(Collectors.toUnmodifiableSet());
@@ -45,73 +43,58 @@ public final class StatusApplier {
         this.events = new EventRecorder(clock);
     }
 
-    /** See {@link #write(CustomResource, CustomResource, List, Context)}. */
-    public boolean write(StoragePool pool, StoragePoolStatus status, Context<StoragePool> context) {
-        if (isSame(pool.getStatus(), status)) {
+    /**
+     * @return whether the spec has changed since {@code resource} was read. The response to the write then contains the
+     *     new spec and no watch event reports it, so the caller must reconcile again
+     */
+    public <S extends ResourceStatus, T extends CustomResource<?, S>> boolean write(
+            T resource, S status, Context<T> context) {
+        if (isSame(resource.getStatus(), status)) {
             return false;
         }
-        StoragePool patch = new StoragePool();
+        List<Notice> notices = switch ((HasMetadata) resource) {
+            case StoragePool pool -> PoolStatusOf.notices(pool, (StoragePoolStatus) status);
+            case Table table -> TableStatusOf.notices(table, (TableStatus) status);
+            default -> Notice.between(resource.getStatus(), status);
+        };
+        T patch = context.getClient().getKubernetesSerialization().clone(resource);
+        patch.setMetadata(identity(resource));
+        patch.setSpec(null);
         patch.setStatus(status);
-        return write(pool, patch, PoolStatusOf.notices(pool, status), context);
+        T written = context.resourceOperations().serverSideApplyPrimaryStatus(patch);
+        notices.forEach(notice -> events.record(context.getClient(), resource, notice));
+        return !Objects.equals(
+                written.getMetadata().getGeneration(), resource.getMetadata().getGeneration());
     }
 
-    /** See {@link #write(CustomResource, CustomResource, List, Context)}. */
-    public boolean write(Table table, TableStatus status, Context<Table> context) {
-        if (isSame(table.getStatus(), status)) {
-            return false;
+    /**
+     * Logs a failed reconciliation, and reports it in the status unless the namespace is being deleted.
+     *
+     * @param status computes the status for the message about the failure
+     */
+    public <S extends ResourceStatus, T extends CustomResource<?, S>> ErrorStatusUpdateControl<T> writeFailure(
+            T resource, Exception failure, Function<String, S> status, Context<T> context) {
+        String kind = resource.getKind();
+        ObjectMeta id = resource.getMetadata();
+        if (TerminatingNamespace.isReasonOf(failure)) {
+            LOG.infof(
+                    "skipping a resource in a terminating namespace kind=%s namespace=%s name=%s",
+                    kind, id.getNamespace(), id.getName());
+            return TerminatingNamespace.withoutRetry();
         }
-        Table patch = new Table();
-        patch.setStatus(status);
-        return write(table, patch, TableStatusOf.notices(table, status), context);
-    }
-
-    /** See {@link #write(CustomResource, CustomResource, List, Context)}. */
-    public boolean write(Backup backup, BackupStatus status, Context<Backup> context) {
-        if (isSame(backup.getStatus(), status)) {
-            return false;
-        }
-        Backup patch = new Backup();
-        patch.setStatus(status);
-        return write(backup, patch, BackupStatusOf.notices(backup, status), context);
-    }
-
-    /** See {@link #write(CustomResource, CustomResource, List, Context)}. */
-    public boolean write(BackupSchedule schedule, BackupScheduleStatus status, Context<BackupSchedule> context) {
-        if (isSame(schedule.getStatus(), status)) {
-            return false;
-        }
-        BackupSchedule patch = new BackupSchedule();
-        patch.setStatus(status);
-        return write(schedule, patch, ScheduleStatusOf.notices(schedule, status), context);
-    }
-
-    /** See {@link #write(CustomResource, CustomResource, List, Context)}. */
-    public boolean write(GlobalTable global, GlobalTableStatus status, Context<GlobalTable> context) {
-        if (isSame(global.getStatus(), status)) {
-            return false;
-        }
-        GlobalTable patch = new GlobalTable();
-        patch.setStatus(status);
-        return write(global, patch, GlobalTableStatusOf.notices(global, status), context);
+        LOG.errorf(
+                failure,
+                "cannot reconcile a resource kind=%s namespace=%s name=%s",
+                kind,
+                id.getNamespace(),
+                id.getName());
+        write(resource, status.apply(FailureText.ofReconciliation(failure)), context);
+        return ErrorStatusUpdateControl.noStatusUpdate();
     }
 
     /** Records an Event for something that no condition shows. */
     public void report(HasMetadata about, Notice notice, Context<?> context) {
         events.record(context.getClient(), about, notice);
-    }
-
-    /**
-     * @return whether the spec has changed since {@code resource} was read. The response to the write then contains the
-     *     new spec and no watch event reports it, so the caller must reconcile again
-     */
-    private <T extends CustomResource<?, ?>> boolean write(
-            T resource, T patch, List<Notice> notices, Context<T> context) {
-        patch.setMetadata(identity(resource));
-        patch.setSpec(null);
-        T written = context.resourceOperations().serverSideApplyPrimaryStatus(patch);
-        notices.forEach(notice -> events.record(context.getClient(), resource, notice));
-        return !Objects.equals(
-                written.getMetadata().getGeneration(), resource.getMetadata().getGeneration());
     }
 
     /** The UID makes the API server reject the write if the resource has been recreated since it was read. */

@@ -161,7 +161,7 @@ public final class TableApplier {
         String table = spec.getTableName();
         for (String name : List.of(TableNames.resourceName(table), TableNames.resourceNameWithHash(table))) {
             Table resource = TableFromCreateTable.resource(tenancy, name, spec);
-            if (ResourceCreator.tryCreate(resource, client)) {
+            if (ApiWrites.tryCreate(resource, client)) {
                 LOG.infof("created the resource of a held table table=%s resource=%s", table, name);
                 return;
             }
@@ -175,7 +175,7 @@ public final class TableApplier {
 
     /** A pool that was created concurrently is not modified. */
     private static void createPool(StoragePool pool, KubernetesClient client) {
-        if (ResourceCreator.tryCreate(pool, client)) {
+        if (ApiWrites.tryCreate(pool, client)) {
             LOG.infof(
                     "created the default pool namespace=%s", pool.getMetadata().getNamespace());
         }

@@ -161,7 +161,7 @@ public final class TableResources {
                 return stale.get();
             }
             CreationRequest.mark(table, clock.instant());
-            if (ResourceCreator.tryCreate(table, client)) {
+            if (ApiWrites.tryCreate(table, client)) {
                 return new Result.Done();
             }
             Optional<Table> other = find(tenancy, tableName);
@@ -330,7 +330,7 @@ public final class TableResources {
             if (rejection.isPresent()) {
                 return rejection.get();
             }
-            if (ResourceDeleter.tryDelete(
+            if (ApiWrites.tryDelete(
                     table, Annotations.DELETED_BY_SDK, clock.instant().toString(), client)) {
                 return new Result.Done();
             }

@@ -128,7 +128,7 @@ public record TenantApplier(NodeClient nodes, IntFunction<byte[]> random) {
     private static void write(HasMetadata object, KubernetesClient client) {
         if (object.getMetadata().getResourceVersion() != null) {
             client.resource(object).update();
-        } else if (!ResourceCreator.tryCreate(object, client)
+        } else if (!ApiWrites.tryCreate(object, client)
                 && !Labels.isManagedByOperator(client.resource(object).require())) {
             throw new KubernetesClientException(new StatusBuilder()
                     .withCode(HttpURLConnection.HTTP_CONFLICT)

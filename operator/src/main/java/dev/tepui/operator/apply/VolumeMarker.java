@@ -5,7 +5,6 @@ import dev.tepui.operator.observe.PersistentVolumes;
 import dev.tepui.operator.plan.pool.VolumeMark;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -53,15 +52,8 @@ record VolumeMarker(KubernetesClient client) {
 
     /** Writes a JSON merge patch, unless the object has been deleted. */
     static void merge(Resource<?> object, Map<String, Object> patch, KubernetesClient client) {
-        try {
-            object.patch(
-                    PatchContext.of(PatchType.JSON_MERGE),
-                    client.getKubernetesSerialization().asJson(patch));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            LOG.debugf("skipping the patch of a deleted object reason=%s", e.getMessage());
-        }
+        String json = client.getKubernetesSerialization().asJson(patch);
+        ApiWrites.attempt(
+                () -> object.patch(PatchContext.of(PatchType.JSON_MERGE), json), HttpURLConnection.HTTP_NOT_FOUND);
     }
 }

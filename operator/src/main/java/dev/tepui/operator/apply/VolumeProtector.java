@@ -3,6 +3,7 @@ package dev.tepui.operator.apply;
 import dev.tepui.crd.v1alpha1.ObjectStoreClaim;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolStorage;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -14,7 +15,6 @@ import dev.tepui.operator.observe.PoolContentObserver;
 import dev.tepui.operator.observe.VolumeInventory;
 import dev.tepui.operator.plan.pool.VolumeProtection;
 import dev.tepui.operator.plan.pool.VolumeReattachment;
-import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.Fact;
 import dev.tepui.operator.status.VolumeProtectionFact;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -59,7 +59,7 @@ public record VolumeProtector(
                 || claims.stream().allMatch(claim -> claim.getSpec().getVolumeName() == null)) {
             return Optional.empty();
         }
-        boolean isServing = Conditions.isTrue(pool.getStatus().getConditions(), ConditionType.READY);
+        boolean isServing = ResourceStatus.isTrue(pool.getStatus(), ConditionType.READY);
         VolumeProtection plan = new VolumeProtection(pool, contents.observe(pool, isServing, context), undoPeriod);
         Optional<Fact> fact = inventory.all().isEmpty()
                 ? Optional.of(VolumeProtectionFact.failed("it has no cluster-wide permission to list them"))

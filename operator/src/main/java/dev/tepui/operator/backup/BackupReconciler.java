@@ -3,7 +3,7 @@ package dev.tepui.operator.backup;
 import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupStatus;
-import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -11,7 +11,6 @@ import dev.tepui.operator.apply.BackupApplier;
 import dev.tepui.operator.apply.ScheduledBackups;
 import dev.tepui.operator.apply.SharedPoolBinder;
 import dev.tepui.operator.apply.StatusApplier;
-import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.BackupNames;
 import dev.tepui.operator.naming.Labels;
@@ -21,19 +20,17 @@ import dev.tepui.operator.observe.BackupObserver;
 import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.observe.RecreatedResources;
-import dev.tepui.operator.observe.TerminatingNamespace;
+import dev.tepui.operator.observe.TenantObserver;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.backup.BackupDeletion;
 import dev.tepui.operator.plan.backup.BackupPlan;
 import dev.tepui.operator.plan.table.UndoPlan;
 import dev.tepui.operator.status.BackupStatusOf;
-import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.table.PoolUpdateFilter;
 import dev.tepui.operator.table.UndoSteps;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -42,18 +39,13 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jboss.logging.Logger;
 
 /** Reconciles Backup resources: creates each backup in its pool, and deletes it together with its resource. */
 @ControllerConfiguration(
@@ -65,7 +57,6 @@ import org.jboss.logging.Logger;
 @GradualRetry(maxAttempts = -1, initialInterval = 1_000, intervalMultiplier = 2, maxInterval = 60_000)
 @Singleton
 public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
-    private static final Logger LOG = Logger.getLogger(BackupReconciler.class);
     /** The requeue delay if the spec changed during the reconcile. */
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
 
@@ -80,40 +71,29 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     private final UndoSteps undo;
     private final StatusApplier statusApplier;
     private final ScheduledBackups scheduled = new ScheduledBackups();
-    private final BackupSettings settings;
     private final Clock clock;
 
     public BackupReconciler(
-            BackupObserver observer,
-            ClaimedTables tables,
-            BackupApplier applier,
-            UndoSteps undo,
-            BackupSettings settings,
-            Clock clock) {
+            BackupObserver observer, ClaimedTables tables, BackupApplier applier, UndoSteps undo, Clock clock) {
         this.observer = observer;
         this.tables = tables;
         this.applier = applier;
         this.undo = undo;
         this.statusApplier = new StatusApplier(clock);
-        this.settings = settings;
         this.clock = clock;
     }
 
     @Override
     public List<EventSource<?, Backup>> prepareEventSources(EventSourceContext<Backup> context) {
-        InformerEventSourceConfiguration<StoragePool> pools = InformerEventSourceConfiguration.from(
-                        StoragePool.class, Backup.class)
-                .withSecondaryToPrimaryMapper(pool -> backupsOf(pool, context))
-                .withPrimaryToSecondaryMapper((Backup backup) -> Set.of(poolOf(backup)))
-                .withOnUpdateFilter(new PoolUpdateFilter())
-                .build();
-        return List.of(new InformerEventSource<>(pools, context), new RecreatedResources<>(context));
+        return List.of(
+                TenantObserver.pools(Backup.class, BackupObserver::poolOf, new PoolUpdateFilter(), context),
+                new RecreatedResources<>(context));
     }
 
     @Override
     public UpdateControl<Backup> reconcile(Backup backup, Context<Backup> context) {
         if (observer.isManagedByAnotherOperator(backup)) {
-            return UpdateControl.<Backup>noUpdate().rescheduleAfter(settings.refresh());
+            return UpdateControl.<Backup>noUpdate().rescheduleAfter(observer.refresh());
         }
         scheduled.save(backup, context.getClient());
         if (Annotations.isPaused(backup)) {
@@ -128,7 +108,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
         }
         ObservedBackup observed = observer.observe(backup, context);
         if (observed.isAvailableInUnreachablePool()) {
-            return UpdateControl.<Backup>noUpdate().rescheduleAfter(settings.refresh());
+            return UpdateControl.<Backup>noUpdate().rescheduleAfter(observer.refresh());
         }
         UndoPlan undone =
                 undo.perform(UndoPlan.of(observed, undo.observer()::ofAccount), observed.poolNames(), context);
@@ -147,7 +127,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     @Override
     public DeleteControl cleanup(Backup backup, Context<Backup> context) {
         if (observer.isManagedByAnotherOperator(backup)) {
-            return wait(settings.refresh());
+            return wait(observer.refresh());
         }
         ObservedBackup observed = observer.observe(backup, context);
         BackupDeletion deletion = BackupDeletion.of(observed, undo.observer().undoPeriod());
@@ -173,20 +153,8 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     @Override
     public ErrorStatusUpdateControl<Backup> updateErrorStatus(
             Backup backup, Context<Backup> context, Exception failure) {
-        if (TerminatingNamespace.isReasonOf(failure)) {
-            LOG.infof(
-                    "skipping a Backup in a terminating namespace namespace=%s name=%s",
-                    backup.getMetadata().getNamespace(), backup.getMetadata().getName());
-            return TerminatingNamespace.withoutRetry();
-        }
-        LOG.errorf(
-                failure,
-                "cannot reconcile a Backup namespace=%s name=%s",
-                backup.getMetadata().getNamespace(),
-                backup.getMetadata().getName());
-        statusApplier.write(
-                backup, BackupStatusOf.failed(backup, FailureText.ofReconciliation(failure), clock.instant()), context);
-        return ErrorStatusUpdateControl.noStatusUpdate();
+        return statusApplier.writeFailure(
+                backup, failure, message -> BackupStatusOf.failed(backup, message, clock.instant()), context);
     }
 
     /** The operator does not see the resource again, so this is its last status. */
@@ -225,22 +193,8 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
     }
 
     private Duration next(BackupStatus status) {
-        return Conditions.find(status.getConditions(), ConditionType.RECONCILING)
+        return ResourceStatus.conditionOf(status, ConditionType.RECONCILING)
                 .map(why -> ConditionReason.CREATING.value().equals(why.getReason()) ? WHILE_CREATING : WHILE_WAITING)
-                .orElse(settings.refresh());
-    }
-
-    private static Set<ResourceID> backupsOf(StoragePool pool, EventSourceContext<Backup> context) {
-        ResourceID id = ResourceID.fromResource(pool);
-        return context.getPrimaryCache()
-                .list(backup -> poolOf(backup).equals(id))
-                .map(ResourceID::fromResource)
-                .collect(Collectors.toSet());
-    }
-
-    private static ResourceID poolOf(Backup backup) {
-        return new ResourceID(
-                BackupObserver.poolOf(backup).name(),
-                BackupObserver.poolOf(backup).namespace());
+                .orElse(observer.refresh());
     }
 }

@@ -8,7 +8,6 @@ import dev.tepui.operator.apply.ScheduleApplier;
 import dev.tepui.operator.apply.SharedPoolBinder;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.desired.VerificationTable;
-import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Tenancy;
@@ -17,7 +16,6 @@ import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.ClusterTime;
 import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.observe.RecreatedResources;
-import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.backup.SchedulePlan;
 import dev.tepui.operator.status.ScheduleStatusOf;
@@ -42,7 +40,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jboss.logging.Logger;
 
 /**
  * Reconciles BackupSchedule resources: creates Backups on schedule, deletes old ones, and verifies new ones. Backups
@@ -56,7 +53,6 @@ import org.jboss.logging.Logger;
 @GradualRetry(maxAttempts = -1, initialInterval = 1_000, intervalMultiplier = 2, maxInterval = 60_000)
 @Singleton
 public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
-    private static final Logger LOG = Logger.getLogger(BackupScheduleReconciler.class);
     private static final Duration IMMEDIATELY = Duration.ofMillis(1);
     /** Caps the requeue delay, because timers may fire early and clocks may jump. */
     private static final Duration REQUEUE_DELAY_MAX = Duration.ofMinutes(10);
@@ -138,17 +134,8 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
     @Override
     public ErrorStatusUpdateControl<BackupSchedule> updateErrorStatus(
             BackupSchedule schedule, Context<BackupSchedule> context, Exception failure) {
-        if (TerminatingNamespace.isReasonOf(failure)) {
-            return TerminatingNamespace.withoutRetry();
-        }
-        LOG.errorf(
-                failure,
-                "cannot reconcile a BackupSchedule namespace=%s name=%s",
-                schedule.getMetadata().getNamespace(),
-                schedule.getMetadata().getName());
-        String message = FailureText.ofReconciliation(failure);
-        statusApplier.write(schedule, ScheduleStatusOf.failed(schedule, message, clock.instant()), context);
-        return ErrorStatusUpdateControl.noStatusUpdate();
+        return statusApplier.writeFailure(
+                schedule, failure, message -> ScheduleStatusOf.failed(schedule, message, clock.instant()), context);
     }
 
     private static ObservedSchedule observe(BackupSchedule schedule, Context<BackupSchedule> context) {

@@ -3,7 +3,7 @@ package dev.tepui.operator.backup;
 import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.operator.apply.ResourceCreator;
+import dev.tepui.operator.apply.ApiWrites;
 import dev.tepui.operator.apply.ScheduledBackups;
 import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.desired.BackupResource;
@@ -47,11 +47,9 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
     private static final Logger LOG = Logger.getLogger(PoolBackupsReconciler.class);
 
     private final BackupObserver observer;
-    private final BackupSettings settings;
 
-    public PoolBackupsReconciler(BackupObserver observer, BackupSettings settings) {
+    public PoolBackupsReconciler(BackupObserver observer) {
         this.observer = observer;
-        this.settings = settings;
     }
 
     @Override
@@ -69,7 +67,7 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
                             .filter(backups -> !backups.isEmpty())
                             .ifPresent(backups -> createMissingResources(tenancy, backups, context.getClient())));
         }
-        return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(settings.refresh());
+        return UpdateControl.<StoragePool>noUpdate().rescheduleAfter(observer.refresh());
     }
 
     @Override
@@ -98,7 +96,7 @@ public class PoolBackupsReconciler implements Reconciler<StoragePool> {
                     .map(name -> BackupResource.ofArn(tenancy, name, backup.arn(), backup.tableName(), backup.name()))
                     .anyMatch(resource -> {
                         membership.ifPresent(schedule -> schedule.applyTo(resource));
-                        return ResourceCreator.tryCreate(resource, client);
+                        return ApiWrites.tryCreate(resource, client);
                     });
             if (created) {
                 LOG.infof("created the resource of a backup namespace=%s backup=%s", tenancy.namespace(), backup.arn());

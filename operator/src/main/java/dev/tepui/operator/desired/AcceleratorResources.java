@@ -1,15 +1,16 @@
 package dev.tepui.operator.desired;
 
+import static dev.tepui.operator.desired.StorageNodePod.extend;
+import static dev.tepui.operator.desired.StorageNodePod.port;
+import static dev.tepui.operator.desired.StorageNodePod.variable;
+
 import dev.tepui.crd.v1alpha1.PoolAccelerator;
 import dev.tepui.crd.v1alpha1.PoolCache;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Ports;
 import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,30 +44,16 @@ public final class AcceleratorResources {
             return template;
         }
         List<ContainerPort> ports = new ArrayList<>();
-        ports(pool, tls)
-                .forEach((name, number) -> ports.add(new ContainerPortBuilder()
-                        .withName(name)
-                        .withContainerPort(number)
-                        .withProtocol("TCP")
-                        .build()));
-        return new PodTemplateSpecBuilder(template)
-                .editSpec()
-                .editFirstContainer()
-                .addAllToPorts(ports)
-                .addToEnv(
-                        variable("TEPUI_ACCELERATOR", "true"),
-                        variable("TEPUI_PORT_DAX", String.valueOf(Ports.DAX)),
-                        variable("TEPUI_PORT_DAX_TLS", String.valueOf(Ports.DAX_TLS)))
-                .addAllToEnv(cacheVariables(pool.getSpec().getAccelerator().cache()))
-                .endContainer()
-                .endSpec()
-                .build();
-    }
-
-    private static List<EnvVar> cacheVariables(PoolCache cacheOrNull) {
-        return cacheOrNull != null && cacheOrNull.enabled()
-                ? List.of(variable("TEPUI_CACHE_STALENESS_MILLIS", String.valueOf(cacheOrNull.maxStalenessMillis())))
-                : List.of();
+        ports(pool, tls).forEach((name, number) -> ports.add(port(name, number)));
+        List<EnvVar> variables = new ArrayList<>(List.of(
+                variable("TEPUI_ACCELERATOR", "true"),
+                variable("TEPUI_PORT_DAX", String.valueOf(Ports.DAX)),
+                variable("TEPUI_PORT_DAX_TLS", String.valueOf(Ports.DAX_TLS))));
+        PoolCache cache = pool.getSpec().getAccelerator().cache();
+        if (cache != null && cache.enabled()) {
+            variables.add(variable("TEPUI_CACHE_STALENESS_MILLIS", String.valueOf(cache.maxStalenessMillis())));
+        }
+        return extend(template, ports, variables);
     }
 
     /** Whether the pod template of every zone serves DAX, and all existing pods use that template. */
@@ -80,9 +67,5 @@ public final class AcceleratorResources {
                         zone.getStatus().getCurrentRevision(), zone.getStatus().getUpdateRevision())
                 && zone.getSpec().getTemplate().getSpec().getContainers().getFirst().getPorts().stream()
                         .anyMatch(port -> List.of(PLAIN, ENCRYPTED).contains(port.getName()));
-    }
-
-    private static EnvVar variable(String name, String value) {
-        return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 }

@@ -11,10 +11,8 @@ import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,14 +27,13 @@ public final class AccessSecret {
 
     /** @param since the time at which the session keys last changed */
     public static Secret of(StoragePool pool, AccessFile file, Instant since) {
-        byte[] json = file.json().getBytes(StandardCharsets.UTF_8);
         return new SecretBuilder()
                 .withMetadata(new ObjectMetaBuilder(
                                 PoolObject.metadata(pool, PoolNames.of(pool).accessSecret()))
                         .addToAnnotations(Annotations.SESSION_KEYS_SINCE, since.toString())
                         .build())
                 .withType("Opaque")
-                .withData(Map.of(PoolNames.ACCESS_KEY, Base64.getEncoder().encodeToString(json)))
+                .withData(TlsSecretData.encode(Map.of(PoolNames.ACCESS_KEY, file.json())))
                 .build();
     }
 
@@ -59,9 +56,7 @@ public final class AccessSecret {
 
     /** The file in the Secret; {@link AccessFile#NONE} if it is missing or unreadable. */
     public static AccessFile fileIn(Secret secret) {
-        return Optional.ofNullable(secret.getData())
-                .map(data -> data.get(PoolNames.ACCESS_KEY))
-                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
+        return Optional.ofNullable(TlsSecretData.in(secret).get(PoolNames.ACCESS_KEY))
                 .flatMap(AccessFile::read)
                 .orElse(AccessFile.NONE);
     }

@@ -33,12 +33,6 @@ public record DesiredPool(
         DesiredTls tls,
         List<String> problems) {
 
-    /** The desired objects of a pool whose pods have no missing dependencies. */
-    public static DesiredPool of(
-            StoragePool pool, NodeDefaults defaults, DesiredTls tls, Map<String, StatefulSet> existing) {
-        return of(pool, defaults, tls, existing, List.of());
-    }
-
     /**
      * Computes the desired objects of a pool.
      *

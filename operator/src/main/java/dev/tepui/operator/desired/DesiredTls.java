@@ -1,5 +1,9 @@
 package dev.tepui.operator.desired;
 
+import static dev.tepui.operator.desired.StorageNodePod.port;
+import static dev.tepui.operator.desired.StorageNodePod.secret;
+import static dev.tepui.operator.desired.StorageNodePod.variable;
+
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.certificate.CertificateRotation;
@@ -7,19 +11,14 @@ import dev.tepui.operator.certificate.MemberTls;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -75,11 +74,7 @@ public record DesiredTls(
     }
 
     private static Optional<ConfigMap> bundle(StoragePool pool, String name, String pemOrNull) {
-        return Optional.ofNullable(pemOrNull)
-                .map(pem -> new ConfigMapBuilder()
-                        .withMetadata(PoolObject.metadata(pool, name))
-                        .withData(Map.of(CertificateRotation.TRUSTED, pem))
-                        .build());
+        return Optional.ofNullable(pemOrNull).map(pem -> CertificateSecret.bundle(pool, name, pem));
     }
 
     /**
@@ -105,7 +100,9 @@ public record DesiredTls(
         if (closed) {
             variables.add(variable("TEPUI_PLAIN_PORT", PoolTls.CLOSED));
         }
-        PodTemplateSpec with = new Mount(apiCertificate(pool), DIRECTORY + API_VOLUME, true).addTo(template);
+        PodTemplateSpec with = new Mount(
+                        secret(API_VOLUME, PoolNames.apiCertificate(pool)), DIRECTORY + API_VOLUME, true)
+                .addTo(template);
         with = new Mount(memberCertificate(names), DIRECTORY + MEMBER_VOLUME, true).addTo(with);
         String url = defaults.provisioningTlsUrl(names.namespace(), names.name());
         if (!url.isEmpty()) {
@@ -124,32 +121,15 @@ public record DesiredTls(
                 .build();
     }
 
-    private static Volume apiCertificate(StoragePool pool) {
-        return new VolumeBuilder()
-                .withName(API_VOLUME)
-                .withNewSecret()
-                .withSecretName(PoolNames.apiCertificate(pool))
-                .withDefaultMode(StorageNodePod.SECRET_MODE)
-                .endSecret()
-                .build();
-    }
-
     /** Excludes the entries that only the operator needs, such as the next key. */
     private static Volume memberCertificate(PoolNames names) {
-        SecretVolumeSourceBuilder secret = new SecretVolumeSourceBuilder()
-                .withSecretName(names.memberCertificate())
-                .withDefaultMode(StorageNodePod.SECRET_MODE);
-        for (String key : List.of(
+        return secret(
+                MEMBER_VOLUME,
+                names.memberCertificate(),
                 CertificateRotation.CERTIFICATE,
                 CertificateRotation.KEY,
                 CertificateRotation.TRUSTED,
-                MemberTls.PLAIN)) {
-            secret.addNewItem(key, null, key);
-        }
-        return new VolumeBuilder()
-                .withName(MEMBER_VOLUME)
-                .withSecret(secret.build())
-                .build();
+                MemberTls.PLAIN);
     }
 
     private static Volume operatorCas(PoolNames names) {
@@ -159,18 +139,6 @@ public record DesiredTls(
                 .withName(names.operatorCas())
                 .withDefaultMode(StorageNodePod.SECRET_MODE)
                 .endConfigMap()
-                .build();
-    }
-
-    private static EnvVar variable(String name, String value) {
-        return new EnvVarBuilder().withName(name).withValue(value).build();
-    }
-
-    private static ContainerPort port(String name, int number) {
-        return new ContainerPortBuilder()
-                .withName(name)
-                .withContainerPort(number)
-                .withProtocol("TCP")
                 .build();
     }
 }

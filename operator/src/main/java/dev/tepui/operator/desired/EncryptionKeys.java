@@ -1,5 +1,8 @@
 package dev.tepui.operator.desired;
 
+import static dev.tepui.operator.desired.StorageNodePod.extend;
+import static dev.tepui.operator.desired.StorageNodePod.variable;
+
 import dev.tepui.crd.v1alpha1.CaBundleReference;
 import dev.tepui.crd.v1alpha1.KmsKey;
 import dev.tepui.crd.v1alpha1.PoolEncryption;
@@ -7,9 +10,7 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.VaultKey;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ProjectedVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
@@ -53,13 +54,7 @@ final class EncryptionKeys {
         for (Mount mount : mounts) {
             mounted = mount.addTo(mounted);
         }
-        return new PodTemplateSpecBuilder(mounted)
-                .editSpec()
-                .editFirstContainer()
-                .addAllToEnv(environment)
-                .endContainer()
-                .endSpec()
-                .build();
+        return extend(mounted, List.of(), environment);
     }
 
     private static void add(VaultKey vault, List<Mount> mounts, List<EnvVar> environment) {
@@ -104,9 +99,5 @@ final class EncryptionKeys {
             mounts.add(Mount.ofSecret(
                     PoolNames.KEYS_VOLUME + "-kms", kms.credentialsSecretRef().name(), KMS_CREDENTIALS));
         }
-    }
-
-    private static EnvVar variable(String name, String value) {
-        return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 }

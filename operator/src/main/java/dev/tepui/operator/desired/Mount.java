@@ -1,7 +1,6 @@
 package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.CaBundleReference;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -15,17 +14,9 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 record Mount(Volume volume, String path, Boolean readOnly) {
     /** Mounts an optional Secret. Members start without it and report that it is missing. */
     static Mount ofSecret(String volume, String secret, String path) {
-        return new Mount(
-                new VolumeBuilder()
-                        .withName(volume)
-                        .withNewSecret()
-                        .withSecretName(secret)
-                        .withDefaultMode(StorageNodePod.SECRET_MODE)
-                        .withOptional(true)
-                        .endSecret()
-                        .build(),
-                path,
-                true);
+        Volume optional = StorageNodePod.secret(volume, secret);
+        optional.getSecret().setOptional(true);
+        return new Mount(optional, path, true);
     }
 
     /** Mounts an optional CA bundle as {@link CaBundleReference#DEFAULT_KEY}. */
@@ -46,16 +37,11 @@ record Mount(Volume volume, String path, Boolean readOnly) {
 
     /** Adds this volume and its mount to the pod template. */
     PodTemplateSpec addTo(PodTemplateSpec template) {
-        ContainerBuilder container = new ContainerBuilder(
-                        template.getSpec().getContainers().getFirst())
-                .addNewVolumeMount()
-                .withName(volume.getName())
-                .withMountPath(path)
-                .withReadOnly(readOnly)
-                .endVolumeMount();
         return new PodTemplateSpecBuilder(template)
                 .editSpec()
-                .withContainers(container.build())
+                .editFirstContainer()
+                .addToVolumeMounts(StorageNodePod.mount(volume.getName(), path, readOnly))
+                .endContainer()
                 .addToVolumes(volume)
                 .endSpec()
                 .build();

@@ -23,23 +23,6 @@ public record NodeDefaults(
         PoolEgress egress,
         PodIds ids) {
 
-    /** Creates the defaults for a cluster without a proxy. */
-    public NodeDefaults(
-            String image, List<String> imagePullSecrets, String provisioningBaseUrl, String provisioningTlsBaseUrl) {
-        this(
-                image,
-                imagePullSecrets,
-                provisioningBaseUrl,
-                provisioningTlsBaseUrl,
-                new PoolEgress(null, null, null),
-                PodIds.OF_IMAGE);
-    }
-
-    /** Creates the defaults for an operator without a TLS endpoint. */
-    public NodeDefaults(String image, List<String> imagePullSecrets, String provisioningBaseUrl) {
-        this(image, imagePullSecrets, provisioningBaseUrl, "");
-    }
-
     public NodeDefaults with(PodIds ofNamespace) {
         return new NodeDefaults(
                 image, imagePullSecrets, provisioningBaseUrl, provisioningTlsBaseUrl, egress, ofNamespace);

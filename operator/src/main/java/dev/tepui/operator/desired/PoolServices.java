@@ -49,14 +49,33 @@ final class PoolServices {
 
     /** The Service for applications. It exposes only the DynamoDB API and DAX, on all ready members. */
     static Service client(StoragePool pool, DesiredTls tls) {
-        PoolNames names = PoolNames.of(pool);
-        EndpointService users = pool.getSpec().getServiceTemplate();
+        return fromTemplate(
+                pool,
+                PoolNames.of(pool).clientService(),
+                pool.getSpec().getServiceTemplate(),
+                CLUSTER_IP,
+                clientPorts(pool, tls));
+    }
+
+    /** The Service for the pools of other regions. Any member accepts their requests. */
+    static Service regions(StoragePool pool) {
+        List<ServicePort> ports = List.of(port(RegionResources.PORT, Ports.REGIONS));
+        return fromTemplate(
+                pool,
+                PoolNames.of(pool).regionService(),
+                pool.getSpec().getRegionServiceTemplate(),
+                "LoadBalancer",
+                ports);
+    }
+
+    private static Service fromTemplate(
+            StoragePool pool, String name, EndpointService users, String type, List<ServicePort> ports) {
         return new ServiceBuilder()
-                .withMetadata(metadata(users, PoolObject.metadata(pool, names.clientService())))
-                .withSpec(spec(users, CLUSTER_IP))
+                .withMetadata(metadata(users, PoolObject.metadata(pool, name)))
+                .withSpec(spec(users, type))
                 .editSpec()
-                .withSelector(Labels.selectorOfPool(names))
-                .withPorts(clientPorts(pool, tls))
+                .withSelector(Labels.selectorOfPool(PoolNames.of(pool)))
+                .withPorts(ports)
                 .endSpec()
                 .build();
     }
@@ -70,33 +89,12 @@ final class PoolServices {
         return ports;
     }
 
-    /** The Service for the pools of other regions. Any member accepts their requests. */
-    static Service regions(StoragePool pool) {
-        PoolNames names = PoolNames.of(pool);
-        EndpointService users = pool.getSpec().getRegionServiceTemplate();
-        return new ServiceBuilder()
-                .withMetadata(metadata(users, PoolObject.metadata(pool, names.regionService())))
-                .withSpec(spec(users, "LoadBalancer"))
-                .editSpec()
-                .withSelector(Labels.selectorOfPool(names))
-                .withPorts(port(RegionResources.PORT, Ports.REGIONS))
-                .endSpec()
-                .build();
-    }
-
     /** The Service for functions. It ignores the Service template, because the Runtime API has no TLS. */
     static Service lambda(StoragePool pool) {
         PoolNames names = PoolNames.of(pool);
-        return new ServiceBuilder()
-                .withMetadata(PoolObject.metadata(pool, names.lambdaService()))
-                .withNewSpec()
-                .withType(CLUSTER_IP)
-                .withSelector(Labels.selectorOfPool(names))
-                .withPorts(new ServicePortBuilder(port("lambda", Ports.LAMBDA_SERVICE))
-                        .withTargetPort(new IntOrString(Ports.LAMBDA))
-                        .build())
-                .endSpec()
-                .build();
+        ServicePort port = port("lambda", Ports.LAMBDA_SERVICE);
+        port.setTargetPort(new IntOrString(Ports.LAMBDA));
+        return fromTemplate(pool, names.lambdaService(), null, CLUSTER_IP, List.of(port));
     }
 
     private static ObjectMeta metadata(EndpointService users, ObjectMeta ours) {

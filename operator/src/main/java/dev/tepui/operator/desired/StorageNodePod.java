@@ -17,9 +17,9 @@ import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
-import io.fabric8.kubernetes.api.model.NodeSelectorRequirementBuilder;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Builds the pod template of a storage node. Where the API server treats a field as atomic (fieldRef, volume sources),
@@ -134,11 +135,7 @@ final class StorageNodePod {
     private static List<NodeSelectorRequirement> zoneRequirements(PoolZone zone) {
         return new TreeMap<>(ZoneSelectors.of(zone))
                 .entrySet().stream()
-                        .map(label -> new NodeSelectorRequirementBuilder()
-                                .withKey(label.getKey())
-                                .withOperator("In")
-                                .withValues(label.getValue())
-                                .build())
+                        .map(label -> new NodeSelectorRequirement(label.getKey(), "In", List.of(label.getValue())))
                         .toList();
     }
 
@@ -184,7 +181,7 @@ final class StorageNodePod {
         return environment;
     }
 
-    private static EnvVar variable(String name, String value) {
+    static EnvVar variable(String name, String value) {
         return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 
@@ -197,7 +194,7 @@ final class StorageNodePod {
                 .build();
     }
 
-    private static ContainerPort port(String name, int number) {
+    static ContainerPort port(String name, int number) {
         return new ContainerPortBuilder()
                 .withName(name)
                 .withContainerPort(number)
@@ -241,7 +238,7 @@ final class StorageNodePod {
                 .build();
     }
 
-    private static VolumeMount mount(String volume, String path, Boolean readOnly) {
+    static VolumeMount mount(String volume, String path, Boolean readOnly) {
         return new VolumeMountBuilder()
                 .withName(volume)
                 .withMountPath(path)
@@ -260,13 +257,29 @@ final class StorageNodePod {
                         .build());
     }
 
-    private static Volume secret(String volume, String name) {
+    /** @param keys the entries to mount; none for all */
+    static Volume secret(String volume, String name, String... keys) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()
                 .withSecretName(name)
                 .withDefaultMode(SECRET_MODE)
+                .addAllToItems(Stream.of(keys)
+                        .map(key -> new KeyToPath(key, null, key))
+                        .toList())
                 .endSecret()
+                .build();
+    }
+
+    /** Adds ports and variables to the member's container. */
+    static PodTemplateSpec extend(PodTemplateSpec template, List<ContainerPort> ports, List<EnvVar> variables) {
+        return new PodTemplateSpecBuilder(template)
+                .editSpec()
+                .editFirstContainer()
+                .addAllToPorts(ports)
+                .addAllToEnv(variables)
+                .endContainer()
+                .endSpec()
                 .build();
     }
 }

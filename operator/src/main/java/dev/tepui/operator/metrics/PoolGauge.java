@@ -1,6 +1,7 @@
 package dev.tepui.operator.metrics;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
@@ -17,13 +18,18 @@ final class PoolGauge {
     private volatile Map<Tags, Long> values = Map.of();
 
     /** @param measure returns nothing for a pool that has no series */
-    PoolGauge(MultiGauge gauge, Function<StoragePool, Optional<Long>> measure) {
-        this(gauge, measure, pool -> Tags.empty());
+    PoolGauge(MeterRegistry registry, String name, String description, Function<StoragePool, Optional<Long>> measure) {
+        this(registry, name, description, measure, pool -> Tags.empty());
     }
 
-    PoolGauge(MultiGauge gauge, Function<StoragePool, Optional<Long>> measure, Function<StoragePool, Tags> labels) {
+    PoolGauge(
+            MeterRegistry registry,
+            String name,
+            String description,
+            Function<StoragePool, Optional<Long>> measure,
+            Function<StoragePool, Tags> labels) {
         this.labels = labels;
-        this.gauge = gauge;
+        this.gauge = MultiGauge.builder(name).description(description).register(registry);
         this.measure = measure;
     }
 

@@ -1,24 +1,20 @@
 package dev.tepui.operator.metrics;
 
-import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.crd.v1alpha1.BackupSchedule;
-import dev.tepui.crd.v1alpha1.GlobalTable;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
-import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolShape;
-import dev.tepui.operator.status.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Instant;
 import java.util.List;
@@ -67,18 +63,18 @@ public final class ResourceMetrics {
     /** Registers the gauges of pools, and returns their refresh. */
     private static Runnable perPool(MeterRegistry registry, Supplier<Stream<StoragePool>> pools) {
         PoolGauge ready = new PoolGauge(
-                MultiGauge.builder("tepui.operator.pool.ready")
-                        .description("1 if a StoragePool is Ready, otherwise 0. Hibernated pools have no series."
-                                + " Changes can appear one scrape late.")
-                        .register(registry),
+                registry,
+                "tepui.operator.pool.ready",
+                "1 if a StoragePool is Ready, otherwise 0. Hibernated pools have no series."
+                        + " Changes can appear one scrape late.",
                 pool -> HIBERNATED.equals(ready(pool))
                         ? Optional.empty()
                         : Optional.of(TRUE.equals(ready(pool)) ? 1L : 0L));
         PoolGauge progress = new PoolGauge(
-                MultiGauge.builder("tepui.operator.pool.change.progress.timestamp.seconds")
-                        .description("When a pool's change of zones or volumes last made progress, in Unix time. Only"
-                                + " changes that have left the phase Pending have a series.")
-                        .register(registry),
+                registry,
+                "tepui.operator.pool.change.progress.timestamp.seconds",
+                "When a pool's change of zones or volumes last made progress, in Unix time. Only"
+                        + " changes that have left the phase Pending have a series.",
                 pool -> Optional.ofNullable(pool.getStatus())
                         .map(StoragePoolStatus::getMembership)
                         .filter(change -> change.phase() != Phase.Pending)
@@ -95,48 +91,46 @@ public final class ResourceMetrics {
     private static Stream<PoolGauge> protection(MeterRegistry registry) {
         return Stream.of(
                 new PoolGauge(
-                        MultiGauge.builder("tepui.operator.pool.data.lost")
-                                .description("1 if all members of a pool that held data are empty, otherwise 0. The"
-                                        + " condition Ready then has the reason DataLost.")
-                                .register(registry),
-                        pool -> Optional.of(hasLostData(pool) ? 1L : 0L)),
+                        registry,
+                        "tepui.operator.pool.data.lost",
+                        "1 if all members of a pool that held data are empty, otherwise 0. The"
+                                + " condition Ready then has the reason DataLost.",
+                        pool -> Optional.of(
+                                ResourceStatus.hasReason(
+                                                pool.getStatus(), ConditionType.READY, ConditionReason.DATA_LOST)
+                                        ? 1L
+                                        : 0L)),
                 new PoolGauge(
-                        MultiGauge.builder("tepui.operator.pool.open")
-                                .description("1 if a pool admits unauthenticated clients, otherwise 0.")
-                                .register(registry),
+                        registry,
+                        "tepui.operator.pool.open",
+                        "1 if a pool admits unauthenticated clients, otherwise 0.",
                         pool -> Optional.of(AuthenticationMode.isOpen(pool) ? 1L : 0L)),
                 new PoolGauge(
-                        MultiGauge.builder("tepui.operator.pool.copies")
-                                .description("The number of zones, and so of copies, of a pool that has bootstrapped.")
-                                .register(registry),
+                        registry,
+                        "tepui.operator.pool.copies",
+                        "The number of zones, and so of copies, of a pool that has bootstrapped.",
                         pool -> PoolShape.recorded(pool)
                                 .map(PoolMembership::zones)
                                 .map(zones -> (long) zones.size())),
                 new PoolGauge(
-                        MultiGauge.builder("tepui.operator.pool.object.store.configured")
-                                .description("1 if a pool that has bootstrapped has an object store, otherwise 0.")
-                                .register(registry),
+                        registry,
+                        "tepui.operator.pool.object.store.configured",
+                        "1 if a pool that has bootstrapped has an object store, otherwise 0.",
                         pool -> Optional.ofNullable(pool.getSpec())
                                 .filter(any -> Member.areBootstrapped(pool))
                                 .map(spec -> spec.getObjectStore() == null ? 0L : 1L)),
                 new PoolGauge(
-                        MultiGauge.builder("tepui.operator.pool.growth.blocked")
-                                .description("1 while a pool has the condition GrowthBlocked, with its reason.")
-                                .register(registry),
+                        registry,
+                        "tepui.operator.pool.growth.blocked",
+                        "1 while a pool has the condition GrowthBlocked, with its reason.",
                         pool -> growthBlocked(pool).map(any -> 1L),
                         pool -> Tags.of(
                                 "reason",
                                 growthBlocked(pool).map(Condition::getReason).orElse(""))));
     }
 
-    private static boolean hasLostData(StoragePool pool) {
-        return Conditions.find(conditions(pool), ConditionType.READY)
-                .filter(ready -> ConditionReason.DATA_LOST.value().equals(ready.getReason()))
-                .isPresent();
-    }
-
     private static Optional<Condition> growthBlocked(StoragePool pool) {
-        return Conditions.find(conditions(pool), ConditionType.GROWTH_BLOCKED);
+        return ResourceStatus.conditionOf(pool.getStatus(), ConditionType.GROWTH_BLOCKED);
     }
 
     private static long count(Stream<? extends HasMetadata> resources, String ready) {
@@ -149,23 +143,17 @@ public final class ResourceMetrics {
                 && Boolean.TRUE.equals(pool.getSpec().getHibernated())) {
             return HIBERNATED;
         }
-        return Conditions.find(conditions(resource), ConditionType.READY)
+        ResourceStatus status = (ResourceStatus) ((CustomResource<?, ?>) resource).getStatus();
+        return ResourceStatus.conditionOf(status, ConditionType.READY)
                 .map(Condition::getStatus)
                 .orElse(UNKNOWN);
     }
 
-    private static List<Condition> conditions(HasMetadata resource) {
-        return switch (resource) {
-            case Table table when table.getStatus() != null -> table.getStatus().getConditions();
-            case GlobalTable global
-            when global.getStatus() != null -> global.getStatus().getConditions();
-            case StoragePool pool
-            when pool.getStatus() != null -> pool.getStatus().getConditions();
-            case Backup backup
-            when backup.getStatus() != null -> backup.getStatus().getConditions();
-            case BackupSchedule schedule
-            when schedule.getStatus() != null -> schedule.getStatus().getConditions();
-            default -> List.of();
-        };
+    /** Exports {@code tepui_operator_build_info}, whose absence shows that no operator is scraped. */
+    public static void registerBuildInfo(MeterRegistry registry, String version) {
+        Gauge.builder("tepui.operator.build.info", () -> 1)
+                .description("Always 1. The label contains the release version of the operator.")
+                .tags("version", version)
+                .register(registry);
     }
 }

@@ -163,9 +163,7 @@ public final class Annotations {
      * a timestamp.
      */
     public static Optional<Instant> certificatesRequestedAt(HasMetadata resource) {
-        return Optional.ofNullable(resource.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(CERTIFICATES_REQUESTED_AT))
-                .flatMap(Annotations::time);
+        return Optional.ofNullable(all(resource).get(CERTIFICATES_REQUESTED_AT)).flatMap(Annotations::time);
     }
 
     private static Optional<Instant> time(String text) {
@@ -179,6 +177,11 @@ public final class Annotations {
     /** The value of {@link #FUNCTION_SINK}, or null. */
     public static String functionSink(HasMetadata secret) {
         return all(secret).get(FUNCTION_SINK);
+    }
+
+    /** The value of {@link #TEMPLATE_FINGERPRINT}, or null. */
+    public static String templateFingerprint(HasMetadata statefulSet) {
+        return all(statefulSet).get(TEMPLATE_FINGERPRINT);
     }
 
     /** The value of {@link #FORCE_RECOVERY}, or null. */

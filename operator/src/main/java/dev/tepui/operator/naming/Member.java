@@ -1,6 +1,7 @@
 package dev.tepui.operator.naming;
 
 import dev.tepui.crd.v1alpha1.PoolVersionStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -17,31 +18,9 @@ import java.util.stream.Stream;
  * @param host the host name at which other members and the operator reach it
  */
 public record Member(String zone, int cell, String host) {
-    /** The first pool version that supports backups. */
-    private static final int BACKUPS = 3;
 
-    /** The first pool version that supports policies. */
-    private static final int POLICIES = 5;
-
-    /** The first pool version that supports global tables. */
-    private static final int REGIONS = 6;
-
-    /** The first pool version that supports vector indexes. */
-    private static final int VECTORS = 8;
-
-    /** The first pool version whose stream sinks can be limited to local writes. */
-    private static final int LOCAL_SINKS = 10;
-
-    /** The first pool version with Contributor Insights. */
-    private static final int INSIGHTS = 11;
-
-    /** The first pool version with Lambda and Kafka sinks, external credentials and live migration. */
-    private static final int INTEGRATIONS = 12;
-
-    /** The first pool version whose zones and members can change. */
-    private static final int MEMBER_CHANGES = 14;
-
-    private static final int TENANTS = 14;
+    /** The pool version of the previous release. The operator only upgrades a pool with an older version. */
+    public static final int OLDEST_SUPPORTED_VERSION = 15;
 
     /** The first pool version that keeps deleted tables and backups, and drains the sinks of a deleted table. */
     private static final int UNDO = 16;
@@ -95,49 +74,11 @@ public record Member(String zone, int cell, String host) {
         return pool.getStatus() != null && Boolean.TRUE.equals(pool.getStatus().getFormed());
     }
 
-    /** Whether all members support backups, according to the pool's status. */
-    public static boolean supportBackups(StoragePool pool) {
-        return haveVersion(pool, BACKUPS);
-    }
-
-    /** Whether all members support policies. */
-    public static boolean supportPolicies(StoragePool pool) {
-        return haveVersion(pool, POLICIES);
-    }
-
-    /** Whether all members support global tables. */
-    public static boolean supportRegions(StoragePool pool) {
-        return haveVersion(pool, REGIONS);
-    }
-
-    /** Whether all members support vector indexes. */
-    public static boolean supportVectors(StoragePool pool) {
-        return haveVersion(pool, VECTORS);
-    }
-
-    /** Whether all members support {@code localWritesOnly} of stream sinks. */
-    public static boolean knowLocalSinks(StoragePool pool) {
-        return haveVersion(pool, LOCAL_SINKS);
-    }
-
-    /** Whether all members support Contributor Insights. */
-    public static boolean supportInsights(StoragePool pool) {
-        return haveVersion(pool, INSIGHTS);
-    }
-
-    /** Whether all members support Lambda and Kafka sinks, external credentials and live migration. */
-    public static boolean supportIntegrations(StoragePool pool) {
-        return haveVersion(pool, INTEGRATIONS);
-    }
-
-    /** Whether all members support changes of zones and the replacement of members. */
-    public static boolean supportChanges(StoragePool pool) {
-        return haveVersion(pool, MEMBER_CHANGES);
-    }
-
-    /** Whether all members support tenants. */
-    public static boolean supportTenants(StoragePool pool) {
-        return haveVersion(pool, TENANTS);
+    /**
+     * Whether the pool has started and reported a supported version. Until then, the operator leaves its data alone.
+     */
+    public static boolean haveSupportedVersion(StoragePool pool) {
+        return haveVersion(pool, OLDEST_SUPPORTED_VERSION);
     }
 
     /** Whether all members can keep deleted tables and backups. */
@@ -156,11 +97,8 @@ public record Member(String zone, int cell, String host) {
     /** Whether the members use the object store in the spec. A newly added store first requires a restart. */
     public static boolean haveObjectStore(StoragePool pool) {
         return pool.getSpec().getObjectStore() != null
-                && pool.getStatus() != null
-                && pool.getStatus().getConditions() != null
-                && pool.getStatus().getConditions().stream()
-                        .anyMatch(condition ->
-                                ConditionType.OBJECT_STORE_REACHABLE.value().equals(condition.getType()));
+                && ResourceStatus.conditionOf(pool.getStatus(), ConditionType.OBJECT_STORE_REACHABLE)
+                        .isPresent();
     }
 
     /** The zones of a {@link #list}, in order. */

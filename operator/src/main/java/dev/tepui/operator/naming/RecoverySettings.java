@@ -3,9 +3,9 @@ package dev.tepui.operator.naming;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolRecovery;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import java.util.List;
@@ -37,8 +37,8 @@ public final class RecoverySettings {
 
     /** Whether the pool's status shows that it holds tables back, or may have to. */
     public static boolean isRecovering(StoragePool pool) {
-        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getConditions).orElse(List.of()).stream()
-                .anyMatch(condition -> ConditionType.TABLES_RECOVERED.value().equals(condition.getType()));
+        return ResourceStatus.conditionOf(pool.getStatus(), ConditionType.TABLES_RECOVERED)
+                .isPresent();
     }
 
     /** The IDs of the pools that are declared dead. */

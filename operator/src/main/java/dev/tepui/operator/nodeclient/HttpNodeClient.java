@@ -57,6 +57,7 @@ public final class HttpNodeClient implements NodeClient {
     private static final String FENCES = "/v1/fences";
     private static final String TAKEOVER = "/v1/takeover";
     private static final String PLACEHOLDERS = "/v1/placeholders/";
+    private static final Function<byte[], TableState> TABLE = body -> readResponse(body, TableState.class);
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
@@ -96,41 +97,27 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<Void> bootstrap(PoolAccess pool, String host, String poolId) {
-        Bodies.Bootstrap body = new Bodies.Bootstrap(poolId);
-        HttpRequest request =
-                requestToMember(pool, host, "/v1/form").POST(json(body)).build();
-        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+        return post(pool, host, requestToMember(pool, host, "/v1/form"), new Bodies.Bootstrap(poolId));
     }
 
     @Override
     public NodeResponse<Void> recover(PoolAccess pool, String host, RecoveryPlan plan) {
-        HttpRequest request =
-                requestToMember(pool, host, "/v1/recovery").POST(json(plan)).build();
-        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+        return post(pool, host, requestToMember(pool, host, "/v1/recovery"), plan);
     }
 
     @Override
     public NodeResponse<Void> rejectEntry(PoolAccess pool, String host, String token) {
-        HttpRequest request = request(pool, host, "/v1/poison-entries/reject")
-                .POST(json(new Bodies.EntryRejection(token)))
-                .build();
-        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+        return post(pool, host, request(pool, host, "/v1/poison-entries/reject"), new Bodies.EntryRejection(token));
     }
 
     @Override
     public NodeResponse<Void> verify(PoolAccess pool, String host, Instant since) {
-        HttpRequest request = request(pool, host, "/v1/verify")
-                .POST(json(new Bodies.Verification(since.toEpochMilli())))
-                .build();
-        return send(pool, request, host, HttpNodeClient::ignoreBody).join();
+        return post(pool, host, request(pool, host, "/v1/verify"), new Bodies.Verification(since.toEpochMilli()));
     }
 
     @Override
     public NodeResponse<TableState> table(PoolAccess pool, String name) {
-        return firstResponse(
-                pool,
-                host -> request(pool, host, tablePath(name)).GET().build(),
-                body -> readResponse(body, TableState.class));
+        return get(pool, tablePath(name), TABLE);
     }
 
     @Override
@@ -139,14 +126,14 @@ public final class HttpNodeClient implements NodeClient {
         return firstResponse(
                 pool,
                 host -> request(pool, host, FENCES + "/check").POST(json(body)).build(),
-                response -> readResponse(response, TableState.class));
+                TABLE);
     }
 
     @Override
     public NodeResponse<List<TableState>> tables(PoolAccess pool) {
-        return firstResponse(
+        return get(
                 pool,
-                host -> request(pool, host, "/v1/tables").GET().build(),
+                "/v1/tables",
                 body -> readResponse(body, Bodies.TableList.class).tables());
     }
 
@@ -161,7 +148,7 @@ public final class HttpNodeClient implements NodeClient {
         table.autoscaling().ifPresent(bounds -> body.putPOJO("autoscaling", bounds));
         table.restoreFrom().ifPresent(source -> body.set("restoreFrom", source));
         table.migration().ifPresent(migration -> body.set("migration", migration));
-        return put(pool, tablePath(table.name()), body, response -> readResponse(response, TableState.class));
+        return put(pool, tablePath(table.name()), body, TABLE);
     }
 
     @Override
@@ -169,20 +156,19 @@ public final class HttpNodeClient implements NodeClient {
             PoolAccess pool, String tableName, String tableId, ObjectNode source) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("tableId", tableId);
         body.set("restoreFrom", source);
-        return put(pool, RESTORES + encode(tableName), body, response -> readResponse(response, TableState.class));
+        return put(pool, RESTORES + encode(tableName), body, TABLE);
     }
 
     @Override
     public NodeResponse<TableState> cancelRestoreInPlace(PoolAccess pool, String tableName) {
-        String path = RESTORES + encode(tableName);
-        return change(pool, host -> request(pool, host, path).DELETE(), body -> readResponse(body, TableState.class));
+        return delete(pool, RESTORES + encode(tableName), TABLE);
     }
 
     @Override
     public NodeResponse<List<BackupState>> backups(PoolAccess pool) {
-        return firstResponse(
+        return get(
                 pool,
-                host -> request(pool, host, BACKUPS).GET().build(),
+                BACKUPS,
                 body -> readResponse(body, Bodies.BackupList.class).backups());
     }
 
@@ -205,7 +191,7 @@ public final class HttpNodeClient implements NodeClient {
     public NodeResponse<TableState> deleteTable(PoolAccess pool, String name, String resource, boolean discardsWrites) {
         String path = tablePath(name) + "?resource=" + encode(resource)
                 + (discardsWrites ? "&discardUnreplicatedWrites=true" : "");
-        return change(pool, host -> request(pool, host, path).DELETE(), body -> readResponse(body, TableState.class));
+        return delete(pool, path, TABLE);
     }
 
     @Override
@@ -224,10 +210,8 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     private NodeResponse<List<KeptState>> kept(PoolAccess pool, String path) {
-        NodeResponse<List<KeptState>> response = firstResponse(
-                pool,
-                host -> request(pool, host, path).GET().build(),
-                body -> readResponse(body, KeptState.Listing.class).kept());
+        NodeResponse<List<KeptState>> response = get(
+                pool, path, body -> readResponse(body, KeptState.Listing.class).kept());
         return response instanceof NodeResponse.NotFound ? new NodeResponse.Ok<>(List.of()) : response;
     }
 
@@ -239,14 +223,13 @@ public final class HttpNodeClient implements NodeClient {
     @Override
     public NodeResponse<Void> purge(PoolAccess pool, String id) {
         String path = (pool.tenant() == null ? KEPT_OF_ALL : KEPT) + "/" + encode(id);
-        return change(pool, host -> request(pool, host, path).DELETE(), HttpNodeClient::ignoreBody);
+        return delete(pool, path, HttpNodeClient::ignoreBody);
     }
 
     @Override
     public NodeResponse<RecoveryState> recovery(PoolAccess pool, Optional<String> table) {
         String path = TAKEOVER + table.map(name -> "?table=" + encode(name)).orElse("");
-        return firstResponse(
-                pool, host -> request(pool, host, path).GET().build(), body -> readResponse(body, RecoveryState.class));
+        return get(pool, path, body -> readResponse(body, RecoveryState.class));
     }
 
     @Override
@@ -257,8 +240,7 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<Void> removePlaceholder(PoolAccess pool, String tableName) {
-        String path = PLACEHOLDERS + encode(tableName);
-        return change(pool, host -> request(pool, host, path).DELETE(), HttpNodeClient::ignoreBody);
+        return delete(pool, PLACEHOLDERS + encode(tableName), HttpNodeClient::ignoreBody);
     }
 
     @Override
@@ -283,9 +265,9 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<List<TenantEntry.Holding>> accounts(PoolAccess pool) {
-        return firstResponse(
+        return get(
                 pool,
-                host -> request(pool, host, ACCOUNTS).GET().build(),
+                ACCOUNTS,
                 body -> readResponse(body, TenantEntry.Registry.class).accounts());
     }
 
@@ -296,15 +278,28 @@ public final class HttpNodeClient implements NodeClient {
 
     @Override
     public NodeResponse<Void> deleteAccount(PoolAccess pool, String account) {
-        return change(
-                pool, host -> request(pool, host, ACCOUNTS + "/" + account).DELETE(), HttpNodeClient::ignoreBody);
+        return delete(pool, ACCOUNTS + "/" + account, HttpNodeClient::ignoreBody);
+    }
+
+    private <T> NodeResponse<T> get(PoolAccess pool, String path, Function<byte[], T> parse) {
+        return firstResponse(pool, host -> request(pool, host, path).GET().build(), parse);
+    }
+
+    private <T> NodeResponse<T> delete(PoolAccess pool, String path, Function<byte[], T> parse) {
+        return change(pool, host -> request(pool, host, path).DELETE(), parse);
+    }
+
+    /** Calls one particular member. */
+    private NodeResponse<Void> post(PoolAccess pool, String host, HttpRequest.Builder request, Object body) {
+        return send(pool, request.POST(json(body)).build(), host, HttpNodeClient::ignoreBody)
+                .join();
     }
 
     private <T> NodeResponse<T> put(PoolAccess pool, String path, Object body, Function<byte[], T> parse) {
         return change(pool, host -> request(pool, host, path).PUT(json(body)), parse);
     }
 
-    /** Sends a change with a new fencing token, or without one if the pool's version has no fences. */
+    /** Sends a change with a new fencing token. */
     private <T> NodeResponse<T> change(
             PoolAccess pool, Function<String, HttpRequest.Builder> request, Function<byte[], T> parse) {
         NodeResponse<String> issued = firstResponse(
@@ -314,20 +309,14 @@ public final class HttpNodeClient implements NodeClient {
                         .build(),
                 body -> Long.toString(
                         readResponse(body, Bodies.FencingToken.class).token()));
-        return switch (issued) {
-            case NodeResponse.Ok<String>(String token) ->
-                firstResponse(
+        return issued.result()
+                .map(token -> firstResponse(
                         pool,
                         host -> request.apply(host)
                                 .header("Tepui-Fencing-Token", token)
                                 .build(),
-                        parse);
-            case NodeResponse.NotFound<String> none ->
-                firstResponse(pool, host -> request.apply(host).build(), parse);
-            case NodeResponse.Unreachable<String>(String message) -> new NodeResponse.Unreachable<>(message);
-            case NodeResponse.Conflict<String>(String message) -> new NodeResponse.Unreachable<>(message);
-            case NodeResponse.Invalid<String>(String message) -> new NodeResponse.Unreachable<>(message);
-        };
+                        parse))
+                .orElseGet(() -> new NodeResponse.Unreachable<>(issued.describe()));
     }
 
     /** Hedges the call: a slow member's response is still accepted while the next member is tried. */

@@ -55,10 +55,7 @@ public interface NodeClient {
     /** Declares a table: creates it, or updates its mutable settings. */
     NodeResponse<TableState> putTable(PoolAccess pool, TableDeclaration table);
 
-    /**
-     * Returns the tables that the pool holds back after a total loss: all of them, or the named one. Returns NotFound
-     * before pool version 10.
-     */
+    /** Returns the tables that the pool holds back after a total loss: all of them, or the named one. */
     NodeResponse<RecoveryState> recovery(PoolAccess pool, Optional<String> table);
 
     /**
@@ -115,7 +112,7 @@ public interface NodeClient {
     /** Deletes a table or backup so that the deletion can be undone. Returns Conflict before pool version 16. */
     NodeResponse<Void> keep(PoolAccess pool, KeptState.Request request);
 
-    /** The kept tables and backups of the account, oldest first. Members of earlier releases keep none. */
+    /** The kept tables and backups of the account, oldest first. Members of the previous release keep none. */
     NodeResponse<List<KeptState>> kept(PoolAccess pool);
 
     /** Like {@link #kept}, for all accounts. */

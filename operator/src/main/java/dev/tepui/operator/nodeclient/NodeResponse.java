@@ -1,5 +1,7 @@
 package dev.tepui.operator.nodeclient;
 
+import java.util.Optional;
+
 /**
  * The response of a storage node. Expected failures are values instead of exceptions, so that the plan decides how to
  * handle them.
@@ -19,6 +21,11 @@ public sealed interface NodeResponse<T> {
 
     /** No member responded, or the outcome is unknown. A retry may help. */
     record Unreachable<T>(String message) implements NodeResponse<T> {}
+
+    /** The value of a request that has succeeded; empty for any other outcome. */
+    default Optional<T> result() {
+        return this instanceof Ok<T>(T value) ? Optional.ofNullable(value) : Optional.empty();
+    }
 
     /** Describes the outcome for a log line, without the value. */
     default String describe() {

@@ -24,11 +24,6 @@ public record PoolAccess(
         this(pool, poolId, hosts, port, token, trusted, null);
     }
 
-    /** Creates the details for plaintext calls. */
-    public PoolAccess(String pool, String poolId, List<String> hosts, int port, String token) {
-        this(pool, poolId, hosts, port, token, null);
-    }
-
     /** Returns a copy with different hosts. */
     public PoolAccess to(List<String> others) {
         return new PoolAccess(pool, poolId, others, port, token, trusted, tenant);

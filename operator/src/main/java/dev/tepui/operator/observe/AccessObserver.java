@@ -70,10 +70,7 @@ public final class AccessObserver {
 
     /** The Secret that the members mount. */
     public static Optional<Secret> settings(StoragePool pool, Context<StoragePool> context) {
-        String name = PoolNames.of(pool).accessSecret();
-        return context.getSecondaryResourcesAsStream(Secret.class)
-                .filter(secret -> name.equals(secret.getMetadata().getName()))
-                .findFirst();
+        return PoolObserver.cached(Secret.class, PoolNames.of(pool).accessSecret(), context);
     }
 
     public ObservedAccess observe(StoragePool pool, List<ActiveTenant> tenants, Context<StoragePool> context) {

@@ -11,8 +11,6 @@ import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.Cache;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -88,9 +86,8 @@ public final class AdminTokens {
     }
 
     private static Optional<String> tokenIn(Secret secret) {
-        return Optional.ofNullable(secret.getData())
-                .map(data -> data.get(PoolNames.TOKEN_KEY))
-                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8).strip())
+        return Optional.ofNullable(TlsSecretData.in(secret).get(PoolNames.TOKEN_KEY))
+                .map(String::strip)
                 .filter(token -> !token.isEmpty());
     }
 }

@@ -31,6 +31,11 @@ public final class BackupObserver {
         this.refresh = refresh;
     }
 
+    /** The polling interval for backups that other clients have created or deleted. */
+    public Duration refresh() {
+        return refresh;
+    }
+
     /** Whether another operator manages the resource. */
     public boolean isManagedByAnotherOperator(HasMetadata resource) {
         return claims.isClaimedByAnother(resource);
@@ -57,18 +62,17 @@ public final class BackupObserver {
                 .filter(found -> namespaces.mayUse(backup, found, context.getClient()));
         boolean cascading = CascadingDeletion.keepsDataOf(backup, context.getClient());
         Optional<NodeResponse<BackupState>> inPool = access.filter(
-                        found -> pool.filter(Member::supportBackups).isPresent() && !cascading)
+                        found -> pool.filter(Member::haveSupportedVersion).isPresent() && !cascading)
                 .map(found -> inPool(backup, Tenancy.of(backup), found));
         return new ObservedBackup(backup, names, pool, access, inPool, cascading);
     }
 
-    /** A namespace's backups in the pool; empty if the pool is unreachable or does not support backups yet. */
+    /** A namespace's backups in the pool; empty if the pool is unreachable or has no supported version. */
     public Optional<List<BackupState>> all(StoragePool pool, Tenancy tenancy) {
         return tokens.access(pool, tenancy)
-                .filter(access -> Member.areBootstrapped(pool) && Member.supportBackups(pool))
+                .filter(access -> Member.haveSupportedVersion(pool))
                 .map(access -> lists.of(tenancy, access, Duration.ZERO))
-                .filter(NodeResponse.Ok.class::isInstance)
-                .map(response -> ((NodeResponse.Ok<List<BackupState>>) response).value());
+                .flatMap(NodeResponse::result);
     }
 
     /** A completed backup no longer changes, so a recently cached list is sufficient. */

@@ -62,9 +62,7 @@ public final class CredentialsObserver {
     public static InformerEventSource<Table, StoragePool> tablesOfPools(EventSourceContext<StoragePool> context) {
         return new InformerEventSource<>(
                 InformerEventSourceConfiguration.from(Table.class, StoragePool.class)
-                        .withSecondaryToPrimaryMapper(table -> Set.of(new ResourceID(
-                                TableObserver.poolOf(table).name(),
-                                TableObserver.poolOf(table).namespace())))
+                        .withSecondaryToPrimaryMapper(table -> Set.of(TenantObserver.idOf(TableObserver.poolOf(table))))
                         .withPrimaryToSecondaryMapper((StoragePool pool) -> Set.of())
                         .withOnUpdateFilter(
                                 (now, before) -> !SecretReference.of(now).equals(SecretReference.of(before))

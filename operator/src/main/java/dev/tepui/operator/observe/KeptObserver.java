@@ -24,9 +24,7 @@ public record KeptObserver(NodeClient nodes, Duration undoPeriod, Clock clock) {
 
     /** What all accounts keep; empty while the pool does not respond. */
     public Optional<List<KeptState>> ofPool(PoolAccess access) {
-        return nodes.keptOfAllAccounts(access) instanceof NodeResponse.Ok<List<KeptState>> ok
-                ? Optional.of(ok.value())
-                : Optional.empty();
+        return nodes.keptOfAllAccounts(access).result();
     }
 
     /** Observes a Table that is being deleted. */

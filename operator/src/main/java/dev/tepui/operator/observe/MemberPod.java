@@ -1,5 +1,6 @@
 package dev.tepui.operator.observe;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param node the name of its node; null until it is scheduled
  * @param adopted when it was created, or when it got its present owner; null if that is unknown
  * @param deadline the end of its grace period; null unless it is being deleted
+ * @param images the images of its containers
  */
 public record MemberPod(
         String revision,
@@ -37,7 +39,8 @@ public record MemberPod(
         Optional<String> trouble,
         String node,
         Instant adopted,
-        Instant deadline) {
+        Instant deadline,
+        List<String> images) {
     private static final String REVISION = "controller-revision-hash";
     /** The waiting reasons of a container that is starting normally. */
     private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
@@ -70,7 +73,12 @@ public record MemberPod(
                 PodDiagnosis.of(pod).map(what -> sentence(pod.getMetadata().getName() + " " + what)),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
                 adoptionOf(pod),
-                parse(pod.getMetadata().getDeletionTimestamp()));
+                parse(pod.getMetadata().getDeletionTimestamp()),
+                pod.getSpec() == null
+                        ? List.of()
+                        : pod.getSpec().getContainers().stream()
+                                .map(Container::getImage)
+                                .toList());
     }
 
     /** The API server records the time of the last change by each manager of the owner references. */

@@ -17,8 +17,8 @@ import java.util.Optional;
  *
  * @param pool its specified or default pool, if that exists
  * @param access the connection details for the pool; empty if it does not exist or has no token yet
- * @param inPool the pool's response about the backup; empty if the pool was not queried because it is not bootstrapped
- *     or does not support backups yet, or because the deletion is cascading
+ * @param inPool the pool's response about the backup; empty if the pool was not queried because it has no supported
+ *     version, or because the deletion is cascading
  * @param cascading whether the Backup is being deleted with its namespace or its CRD
  */
 public record ObservedBackup(
@@ -64,13 +64,7 @@ public record ObservedBackup(
                         .findFirst()
                         .<NodeResponse<BackupState>>map(NodeResponse.Ok::new)
                         .orElseGet(NodeResponse.NotFound::new);
-            case NodeResponse.Unreachable<List<BackupState>> unreachable ->
-                new NodeResponse.Unreachable<>(unreachable.message());
-            case NodeResponse.NotFound<List<BackupState>> unknown ->
-                new NodeResponse.Unreachable<>("The pool does not support backups yet.");
-            case NodeResponse.Conflict<List<BackupState>> conflict ->
-                new NodeResponse.Unreachable<>(conflict.message());
-            case NodeResponse.Invalid<List<BackupState>> invalid -> new NodeResponse.Unreachable<>(invalid.message());
+            default -> new NodeResponse.Unreachable<>(all.describe());
         };
     }
 }

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * @param access the connection details for the members; empty while there is no token
  * @param members the members' responses by host, in host order; empty if they were not polled
  * @param lostVolumes the lost volumes of members that did not respond, in host order
- * @param pods the pods, by name, of unready or damaged members and of zones that may run a reverted template or share
- *     nodes
+ * @param pods the pods, by name, of unready, damaged or unsupported members and of zones that may run a reverted
+ *     template or share nodes
  * @param volumes the other volumes
  * @param loads the pool's recent load samples, oldest first; empty without autoscaling
  * @param growth the room for a self-managed pool
@@ -50,29 +50,6 @@ public record ObservedPool(
         PoolVolumes volumes,
         List<PoolLoad> loads,
         ObservedGrowth growth) {
-    /** Creates the state of a pool without autoscaling. */
-    public ObservedPool(
-            StoragePool pool,
-            Map<String, StatefulSet> statefulSets,
-            Map<String, PersistentVolumeClaim> claims,
-            boolean disruptionBudgetExists,
-            Optional<PoolAccess> access,
-            Map<String, NodeResponse<NodeStatus>> members,
-            List<LostVolume> lostVolumes,
-            Map<String, MemberPod> pods) {
-        this(
-                pool,
-                statefulSets,
-                claims,
-                disruptionBudgetExists,
-                access,
-                members,
-                lostVolumes,
-                pods,
-                PoolVolumes.NONE,
-                List.of(),
-                ObservedGrowth.NONE);
-    }
 
     /** Sentences that explain why members are not running or are about to stop, according to Kubernetes. */
     public List<String> troubles() {
@@ -115,19 +92,14 @@ public record ObservedPool(
     /** The statuses of the members that responded. */
     public List<NodeStatus> statuses() {
         return members.values().stream()
-                .filter(NodeResponse.Ok.class::isInstance)
-                .map(response -> ((NodeResponse.Ok<NodeStatus>) response).value())
+                .flatMap(response -> response.result().stream())
                 .toList();
     }
 
     /** The statuses of the members that responded, by host, in a new map. */
     public SortedMap<String, NodeStatus> statusesByHost() {
         SortedMap<String, NodeStatus> statuses = new TreeMap<>();
-        members.forEach((host, response) -> {
-            if (response instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)) {
-                statuses.put(host, node);
-            }
-        });
+        members.forEach((host, response) -> response.result().ifPresent(node -> statuses.put(host, node)));
         return statuses;
     }
 
@@ -138,10 +110,7 @@ public record ObservedPool(
 
     /** The hosts of the members that responded. */
     public Set<String> respondingHosts() {
-        return members.entrySet().stream()
-                .filter(entry -> entry.getValue() instanceof NodeResponse.Ok<NodeStatus>)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        return statusesByHost().keySet();
     }
 
     /** Whether a member reported that it is ready. */
@@ -179,15 +148,16 @@ public record ObservedPool(
 
     /** The pod names of the members that {@linkplain NodeStatus#needsRepair need a repair}. */
     public List<String> damagedMembers() {
-        return members.keySet().stream()
-                .filter(host -> needsRepair(members.get(host)))
-                .map(Member::podOf)
+        return statusesByHost().entrySet().stream()
+                .filter(member -> member.getValue().needsRepair())
+                .map(member -> Member.podOf(member.getKey()))
                 .sorted()
                 .toList();
     }
 
-    static boolean needsRepair(NodeResponse<NodeStatus> responseOrNull) {
-        return responseOrNull instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node) && node.needsRepair();
+    /** Whether a member runs a release before the previous one. The first release reports no pool version. */
+    public static boolean runsUnsupportedRelease(NodeStatus member) {
+        return member.poolVersion() == null || member.poolVersion().known() < Member.OLDEST_SUPPORTED_VERSION;
     }
 
     /** Members whose volume is almost full, in order. */

@@ -1,6 +1,7 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.TableState;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -16,8 +17,8 @@ import java.util.Optional;
  * @param poolNames the pool that the Table refers to, explicitly or by default
  * @param pool that pool, if it exists
  * @param access the connection details of the pool's members; empty if the pool does not exist or has no token yet
- * @param inPool the table state that the pool reports; empty if the pool was not queried because it is not bootstrapped
- *     yet or the deletion is cascading
+ * @param inPool the table state that the pool reports; empty if the pool was not queried because it has no supported
+ *     version or the deletion is cascading
  * @param conflicts other Table resources that claim the same table
  * @param cascading whether the Table is being deleted with its namespace or its CRD
  * @param earlierData what an earlier pool has left; read only if the default pool is missing
@@ -42,16 +43,17 @@ public record ObservedTable(
         return table.getMetadata().getUid();
     }
 
+    /** The table in the pool; empty if it is missing, or the pool has not reported it. */
+    public Optional<TableState> state() {
+        return inPool.flatMap(NodeResponse::result);
+    }
+
     /**
      * Whether a Ready pool did not respond and has no pending change for the table. This happens while a member
      * transfers leadership. If it persists, the pool's own status reports it.
      */
     public boolean isPoolBrieflyUnreachable() {
-        boolean serves = pool.map(found -> found.getStatus())
-                .map(status -> status.getConditions())
-                .filter(conditions -> conditions.stream()
-                        .anyMatch(condition -> ConditionType.READY.value().equals(condition.getType())
-                                && "True".equals(condition.getStatus())))
+        boolean serves = pool.filter(found -> ResourceStatus.isTrue(found.getStatus(), ConditionType.READY))
                 .isPresent();
         Long seen = table.getStatus() == null ? null : table.getStatus().getObservedGeneration();
         return serves

@@ -20,19 +20,13 @@ public record ObservedTls(Optional<Secret> members, Optional<Secret> api) {
         PoolNames names = PoolNames.of(pool);
         boolean users = PoolTls.isWanted(pool) && PoolTls.of(pool).secretRef() != null;
         return new ObservedTls(
-                cached(names.memberCertificate(), context),
+                PoolObserver.cached(Secret.class, names.memberCertificate(), context),
                 users
                         ? Optional.ofNullable(context.getClient()
                                 .secrets()
                                 .inNamespace(names.namespace())
                                 .withName(PoolNames.apiCertificate(pool))
                                 .get())
-                        : cached(names.apiCertificate(), context));
-    }
-
-    private static Optional<Secret> cached(String name, Context<StoragePool> context) {
-        return context.getSecondaryResourcesAsStream(Secret.class)
-                .filter(secret -> name.equals(secret.getMetadata().getName()))
-                .findFirst();
+                        : PoolObserver.cached(Secret.class, names.apiCertificate(), context));
     }
 }

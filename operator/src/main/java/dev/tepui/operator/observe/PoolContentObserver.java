@@ -1,6 +1,5 @@
 package dev.tepui.operator.observe;
 
-import dev.tepui.admin.KeptState;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -80,9 +79,8 @@ public final class PoolContentObserver {
     }
 
     private Optional<Content> listKept(StoragePool pool) {
-        return tokens.access(pool).map(nodes::keptOfAllAccounts).orElse(null)
-                        instanceof NodeResponse.Ok<List<KeptState>> ok
-                ? Optional.of(ok.value().isEmpty() ? Content.Empty : Content.Tables)
-                : Optional.empty();
+        return tokens.access(pool)
+                .flatMap(access -> nodes.keptOfAllAccounts(access).result())
+                .map(kept -> kept.isEmpty() ? Content.Empty : Content.Tables);
     }
 }

@@ -3,13 +3,16 @@ package dev.tepui.operator.observe;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
+import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.volume.PoolRecord;
 import dev.tepui.crd.volume.VolumeLabels;
+import dev.tepui.operator.certificate.TlsSecretData;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.naming.Tenancy;
@@ -31,6 +34,7 @@ import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +88,13 @@ public final class PoolObserver {
     /** Whether another operator manages the pool. */
     public boolean isManagedByAnotherOperator(StoragePool pool) {
         return claims.isClaimedByAnother(pool);
+    }
+
+    /** An object of the pool from the informer cache. */
+    public static <T extends HasMetadata> Optional<T> cached(Class<T> type, String name, Context<StoragePool> context) {
+        return context.getSecondaryResourcesAsStream(type)
+                .filter(object -> name.equals(object.getMetadata().getName()))
+                .findFirst();
     }
 
     public ObservedPool observe(StoragePool pool, Context<StoragePool> context) {
@@ -141,11 +152,11 @@ public final class PoolObserver {
         Map<Member, Pod> pods = new LinkedHashMap<>();
         for (Member member : Member.of(pool)) {
             StatefulSet zone = statefulSets.get(names.statefulSet(member.zone()));
-            if (!ObservedPool.isReady(members.get(member.host()))
-                    || ObservedPool.needsRepair(members.get(member.host()))
-                    || mayRunRevertedTemplate(zone)
-                    || mayBeStalled(zone)
-                    || needsAllPods) {
+            boolean isHealthy = members.get(member.host()) instanceof NodeResponse.Ok<NodeStatus>(NodeStatus node)
+                    && node.ready()
+                    && !node.needsRepair()
+                    && !ObservedPool.runsUnsupportedRelease(node);
+            if (!isHealthy || mayRunRevertedTemplate(zone) || mayBeStalled(zone) || needsAllPods) {
                 Pod pod = client.pods()
                         .inNamespace(names.namespace())
                         .withName(member.pod())
@@ -321,5 +332,42 @@ public final class PoolObserver {
         long responding =
                 members.stream().filter(NodeResponse.Ok.class::isInstance).count();
         return responding >= readyPods && members.stream().noneMatch(ObservedPool::isReady);
+    }
+
+    /**
+     * Reads the Secrets that hold the CAs of peer regions, and returns their decoded data by name. They are
+     * user-provided, so they are read from the Kubernetes API each time.
+     */
+    public static Map<String, Map<String, String>> peerSecrets(StoragePool pool, KubernetesClient client) {
+        Map<String, Map<String, String>> texts = new HashMap<>();
+        for (PoolPeer peer : PoolPeer.others(pool)) {
+            String name = peer.caSecretRef().name();
+            Secret secret = client.secrets()
+                    .inNamespace(pool.getMetadata().getNamespace())
+                    .withName(name)
+                    .get();
+            if (secret != null) {
+                texts.put(name, TlsSecretData.in(secret));
+            }
+        }
+        return texts;
+    }
+
+    /**
+     * Reads the IDs that OpenShift has assigned to the namespace of a pool. Members that already run with the image's
+     * IDs keep them, and cause no request.
+     */
+    public static PodIds namespaceIds(StoragePool pool, Collection<StatefulSet> existing, KubernetesClient client) {
+        boolean runAsImage = existing.stream()
+                .map(set -> set.getSpec().getTemplate().getSpec().getSecurityContext())
+                .anyMatch(security ->
+                        security != null && Objects.equals(security.getRunAsUser(), PodIds.OF_IMAGE.user()));
+        return runAsImage
+                ? PodIds.OF_IMAGE
+                : PersistentVolumes.ifPermitted(() -> client.namespaces()
+                                .withName(pool.getMetadata().getNamespace())
+                                .get())
+                        .map(namespace -> PodIds.of(namespace.getMetadata().getAnnotations()))
+                        .orElse(PodIds.OF_IMAGE);
     }
 }

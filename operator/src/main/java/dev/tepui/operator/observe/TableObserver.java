@@ -72,7 +72,7 @@ public final class TableObserver {
                 table, () -> access.filter(found -> isProtected(found, table)).isPresent(), context.getClient());
         // Members that are being stopped respond late or never, and their response is not needed.
         Optional<NodeResponse<TableState>> inPool = access.filter(
-                        found -> pool.filter(Member::areBootstrapped).isPresent() && !cascading)
+                        found -> pool.filter(Member::haveSupportedVersion).isPresent() && !cascading)
                 .map(found -> listed.<NodeResponse<TableState>>map(NodeResponse.Ok::new)
                         .orElseGet(() -> nodes.table(found, table.getSpec().getTableName())));
         boolean defaultPoolMissing =
@@ -110,11 +110,10 @@ public final class TableObserver {
 
     /** A namespace's tables in a pool; none while it does not respond. */
     public List<TableState> tables(StoragePool pool, Tenancy tenancy) {
-        return Member.areBootstrapped(pool)
-                        && access(pool, tenancy).map(nodes::tables).orElse(null)
-                                instanceof NodeResponse.Ok<List<TableState>> ok
-                ? ok.value()
-                : List.of();
+        return access(pool, tenancy)
+                .filter(any -> Member.haveSupportedVersion(pool))
+                .flatMap(found -> nodes.tables(found).result())
+                .orElse(List.of());
     }
 
     /** All tables that a pool holds back. */
@@ -167,9 +166,7 @@ public final class TableObserver {
     /** A resource that owns a table has been reconciled, so it is in the cache for as long as it exists. */
     private ConflictingTables conflictingTables(
             Table table, Optional<NodeResponse<TableState>> inPool, Context<Table> context) {
-        Optional<String> owner = inPool.filter(NodeResponse.Ok.class::isInstance)
-                .map(response ->
-                        ((NodeResponse.Ok<TableState>) response).value().resource());
+        Optional<String> owner = inPool.flatMap(NodeResponse::result).map(TableState::resource);
         boolean undisputed = table.getMetadata().getDeletionTimestamp() == null
                 && owner.equals(Optional.of(table.getMetadata().getUid()));
         List<Table> tables = undisputed

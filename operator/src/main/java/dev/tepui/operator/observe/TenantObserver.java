@@ -9,15 +9,17 @@ import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeClient;
-import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +38,29 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
         return pool.getSpec().getSharing() != null
                 || !Tenancy.statusesOf(pool).isEmpty()
                 || !services(PoolNames.of(pool), context).isEmpty();
+    }
+
+    /** The key of a pool in the caches. */
+    public static ResourceID idOf(PoolNames pool) {
+        return new ResourceID(pool.name(), pool.namespace());
+    }
+
+    /** Triggers the resources that use a pool when it changes. */
+    public static <T extends HasMetadata> InformerEventSource<StoragePool, T> pools(
+            Class<T> type,
+            Function<T, PoolNames> poolOf,
+            OnUpdateFilter<StoragePool> filter,
+            EventSourceContext<T> context) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(StoragePool.class, type)
+                        .withSecondaryToPrimaryMapper(pool -> context.getPrimaryCache()
+                                .list(user -> poolOf.apply(user).equals(PoolNames.of(pool)))
+                                .map(ResourceID::fromResource)
+                                .collect(Collectors.toSet()))
+                        .withPrimaryToSecondaryMapper((T user) -> Set.of(idOf(poolOf.apply(user))))
+                        .withOnUpdateFilter(filter)
+                        .build(),
+                context);
     }
 
     /** The pools that may read an object: those of its namespace, and the shared ones. */
@@ -50,20 +76,18 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
 
     /** Empty while the pool cannot report its accounts. Its own conditions give the reason. */
     public Optional<List<TenantEntry.Holding>> accounts(PoolAccess access) {
-        return nodes.accounts(access) instanceof NodeResponse.Ok<List<TenantEntry.Holding>> ok
-                ? Optional.of(ok.value())
-                : Optional.empty();
+        return nodes.accounts(access).result();
     }
 
     /** The accounts that have kept tables or backups, by their latest deletion, newest first; empty as above. */
     public Optional<List<String>> accountsWithKeptData(PoolAccess access) {
-        return nodes.keptOfAllAccounts(access) instanceof NodeResponse.Ok<List<KeptState>> ok
-                ? Optional.of(ok.value().reversed().stream()
+        return nodes.keptOfAllAccounts(access)
+                .result()
+                .map(all -> all.reversed().stream()
                         .map(KeptState::account)
                         .filter(Objects::nonNull)
                         .distinct()
-                        .toList())
-                : Optional.empty();
+                        .toList());
     }
 
     /** Lists the namespaces at the API server, because a stale UID would give a new namespace an old account. */

@@ -1,9 +1,11 @@
 package dev.tepui.operator.pool;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.apply.AccessApplier;
 import dev.tepui.operator.apply.FunctionApplier;
 import dev.tepui.operator.apply.PoolApplier;
@@ -17,16 +19,20 @@ import dev.tepui.operator.observe.AccessObserver;
 import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.ObservedAccess;
 import dev.tepui.operator.observe.ObservedCredentials;
+import dev.tepui.operator.plan.access.AllowedAccessUpgrade;
 import dev.tepui.operator.plan.access.CredentialsPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.TenantStatusOf;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Reconciles client authentication for a pool: the clients' access keys and the file that gives them to the members. It
@@ -38,6 +44,12 @@ public final class ClientAccess {
     private static final String OLD_DEFINITIONS =
             "the installed CRDs are older than the operator and lack spec.authentication, which open pools require."
                     + " Apply the CRDs of the operator's chart";
+
+    private static final Logger LOG = Logger.getLogger(ClientAccess.class);
+
+    /** The API server silently drops unknown fields. */
+    private static final String NO_ALLOWED_ACCESS = "the installed CRDs are older than the operator and cannot hold the"
+            + " pool's allowed sources and locations. Apply the CRDs of the operator's chart";
 
     private final AccessObserver observer;
     private final AccessApplier applier;
@@ -122,5 +134,29 @@ public final class ClientAccess {
     /** Called when a pool is deleted. */
     void retire(StoragePool pool) {
         applier.retire(pool);
+    }
+
+    /**
+     * Performs the {@link AllowedAccessUpgrade}. Must run before the members' ConfigMap is written. Returns true if the
+     * spec needed a change, so that the pool must be reconciled again.
+     */
+    static boolean tryKeepAllowedAccess(StoragePool pool, Context<StoragePool> context) {
+        List<ConfigMap> configMaps =
+                context.getSecondaryResourcesAsStream(ConfigMap.class).toList();
+        Supplier<List<Table>> tables = () -> CredentialsObserver.observe(pool, context)
+                .apply(Tenancy.ofOwner(PoolNames.of(pool)))
+                .tables();
+        Optional<ObjectNode> patch = AllowedAccessUpgrade.specPatch(pool, configMaps, tables);
+        if (patch.isPresent() && PoolApplier.tryPatchSpec(pool, patch.get(), context.getClient())) {
+            if (AllowedAccessUpgrade.specPatch(
+                            context.getClient().resource(pool).get(), configMaps, tables)
+                    .isPresent()) {
+                throw new ExplainedException(NO_ALLOWED_ACCESS);
+            }
+            LOG.infof(
+                    "kept the allowed sources and locations of an upgraded pool namespace=%s pool=%s spec=%s",
+                    pool.getMetadata().getNamespace(), pool.getMetadata().getName(), patch.get());
+        }
+        return patch.isPresent();
     }
 }

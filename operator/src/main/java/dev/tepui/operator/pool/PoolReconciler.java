@@ -1,5 +1,6 @@
 package dev.tepui.operator.pool;
 
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
@@ -12,7 +13,6 @@ import dev.tepui.operator.apply.VolumeProtector;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
-import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
@@ -23,14 +23,12 @@ import dev.tepui.operator.observe.CredentialsObserver;
 import dev.tepui.operator.observe.DataVolume;
 import dev.tepui.operator.observe.KeySecret;
 import dev.tepui.operator.observe.LeadershipTransfers;
-import dev.tepui.operator.observe.NamespaceIds;
 import dev.tepui.operator.observe.NamespaceVolumes;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedPoolDeletion;
 import dev.tepui.operator.observe.PoolObserver;
 import dev.tepui.operator.observe.RecreatedResources;
-import dev.tepui.operator.observe.TerminatingNamespace;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.pool.BootstrapCorrection;
 import dev.tepui.operator.plan.pool.DesiredCells;
@@ -78,7 +76,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jboss.logging.Logger;
 
 /** Reconciles a StoragePool: creates its storage nodes and keeps them in line with the spec. */
 @ControllerConfiguration(
@@ -91,7 +88,6 @@ import org.jboss.logging.Logger;
 @GradualRetry(maxAttempts = -1, initialInterval = 1_000, intervalMultiplier = 2, maxInterval = 60_000)
 @Singleton
 public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StoragePool> {
-    private static final Logger LOG = Logger.getLogger(PoolReconciler.class);
     /** Members start within seconds, and only polling detects that they respond: no pod becomes ready before that. */
     private static final Duration WHILE_STARTING = Duration.ofSeconds(1);
 
@@ -200,7 +196,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             statusApplier.write(pool, PoolStatusOf.paused(pool, clock.instant()), context);
             return Optional.of(settings.refresh());
         }
-        if (access.tryRecordOpenMode(pool, context) || AllowedAccessUpgrader.tryUpgrade(pool, context)) {
+        if (access.tryRecordOpenMode(pool, context) || ClientAccess.tryKeepAllowedAccess(pool, context)) {
             return Optional.of(WHILE_STARTING);
         }
         Optional<DesiredCells> cells = DesiredCells.initialCells(pool);
@@ -258,7 +254,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
     private DesiredPool desiredObjects(
             StoragePool pool, Map<String, StatefulSet> sets, DesiredTls tls, Context<StoragePool> context) {
         List<String> missing = KeySecret.problems(pool, sets.values(), context.getClient());
-        NodeDefaults defaults = settings.defaults().with(NamespaceIds.of(pool, sets.values(), context.getClient()));
+        NodeDefaults defaults =
+                settings.defaults().with(PoolObserver.namespaceIds(pool, sets.values(), context.getClient()));
         return DesiredPool.of(pool, defaults, tls, sets, missing);
     }
 
@@ -299,20 +296,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
     @Override
     public ErrorStatusUpdateControl<StoragePool> updateErrorStatus(
             StoragePool pool, Context<StoragePool> context, Exception failure) {
-        if (TerminatingNamespace.isReasonOf(failure)) {
-            LOG.infof(
-                    "skipping a StoragePool in a terminating namespace namespace=%s pool=%s",
-                    pool.getMetadata().getNamespace(), pool.getMetadata().getName());
-            return TerminatingNamespace.withoutRetry();
-        }
-        LOG.errorf(
-                failure,
-                "cannot reconcile a StoragePool namespace=%s pool=%s",
-                pool.getMetadata().getNamespace(),
-                pool.getMetadata().getName());
-        statusApplier.write(
-                pool, PoolStatusOf.failed(pool, FailureText.ofReconciliation(failure), clock.instant()), context);
-        return ErrorStatusUpdateControl.noStatusUpdate();
+        return statusApplier.writeFailure(
+                pool, failure, message -> PoolStatusOf.failed(pool, message, clock.instant()), context);
     }
 
     private Duration next(
@@ -328,7 +313,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             return settings.refresh();
         }
         boolean formed = Boolean.TRUE.equals(status.getFormed());
-        if (!formed && Conditions.isTrue(status.getConditions(), ConditionType.STALLED)) {
+        if (!formed && ResourceStatus.isTrue(status, ConditionType.STALLED)) {
             return WHILE_TROUBLED;
         }
         boolean scaled = Objects.equals(status.getCells(), Member.cells(pool)) && status.getScaling() == null;
@@ -342,9 +327,8 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
                 && clients.areTenantsConfirmed()
                 && !IntegrityStatusOf.isChanging(status.getIntegrity())
                 && !Conditions.isFalse(status.getConditions(), ConditionType.TABLES_RECOVERED)
-                && Conditions.isTrue(status.getConditions(), ConditionType.READY)
-                && Conditions.find(status.getConditions(), ConditionType.RECONCILING)
-                        .isEmpty();
+                && ResourceStatus.isTrue(status, ConditionType.READY)
+                && ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty();
         boolean justFormed = status.getGroupsWithLeader() == 0;
         return serving ? settings.refresh() : justFormed ? WHILE_STARTING : WHILE_TROUBLED;
     }

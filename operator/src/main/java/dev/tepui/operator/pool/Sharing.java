@@ -4,7 +4,7 @@ import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.TenantEntry;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.operator.apply.MetricsKeyPublisher;
+import dev.tepui.operator.apply.PodAnnotator;
 import dev.tepui.operator.apply.TenantApplier;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
@@ -40,7 +40,7 @@ public record Sharing(TenantObserver observer, TenantApplier applier) {
             return new Outcome(List.of(), List.of(), true, false);
         }
         Optional<List<TenantEntry.Holding>> accounts = access.filter(
-                        found -> Member.supportTenants(pool) && !Member.areHibernated(pool))
+                        found -> Member.haveSupportedVersion(pool) && !Member.areHibernated(pool))
                 .flatMap(observer::accounts);
         ObservedTenants observed = observer.observe(pool, accounts.orElse(List.of()), context);
         Optional<TenantPlan> performed = accounts.flatMap(known -> observer.accountsWithKeptData(access.orElseThrow())
@@ -73,7 +73,7 @@ public record Sharing(TenantObserver observer, TenantApplier applier) {
             }
             return published;
         });
-        access.ifPresent(found -> MetricsKeyPublisher.publish(pool, found, context.getClient()));
+        access.ifPresent(found -> PodAnnotator.publishMetricsKey(pool, found, context.getClient()));
         return new Outcome(
                 statuses,
                 active,

@@ -48,4 +48,21 @@ public record Fact(ConditionType type, Truth truth, ConditionReason reason, Stri
                 isTrue(ConditionType.STALLED, reason, message),
                 isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
     }
+
+    /** The facts of a resource that is moving towards its spec. */
+    static List<Fact> ofProgress(Truth ready, ConditionReason reason, String message) {
+        return List.of(
+                new Fact(ConditionType.READY, ready, reason, message),
+                isTrue(ConditionType.RECONCILING, reason, message),
+                isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
+    }
+
+    /** The facts of a resource whose spec cannot be carried out. */
+    static List<Fact> ofRejection(ConditionReason reason, String message) {
+        return List.of(
+                isFalse(ConditionType.READY, reason, message),
+                isTrue(ConditionType.STALLED, reason, message),
+                isFalse(ConditionType.RESOURCE_SYNCED, reason, message),
+                isTrue(ConditionType.TERMINAL, reason, message));
+    }
 }

@@ -5,6 +5,7 @@ import dev.tepui.crd.v1alpha1.GlobalTable;
 import dev.tepui.crd.v1alpha1.GlobalTableReplica;
 import dev.tepui.crd.v1alpha1.GlobalTableStatus;
 import dev.tepui.crd.v1alpha1.ReplicaDescription;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -54,20 +55,13 @@ public final class GlobalTableStatusOf {
         return status;
     }
 
-    /** The events for the changes between the GlobalTable's current status and the new one. */
-    public static List<Notice> notices(GlobalTable global, GlobalTableStatus after) {
-        List<Condition> before =
-                global.getStatus() == null ? List.of() : global.getStatus().getConditions();
-        return Notice.between(before, after.getConditions());
-    }
-
     /** The first fact is Ready. */
     private static List<Fact> facts(GlobalTable global, Optional<Table> table, Optional<GlobalTable> counts) {
         String name = global.getMetadata().getName();
         Optional<String> other =
                 counts.map(first -> first.getMetadata().getName()).filter(first -> !first.equals(name));
         if (other.isPresent()) {
-            return rejected(
+            return Fact.ofRejection(
                     ConditionReason.NAME_IN_USE,
                     "The GlobalTable " + other.get() + " already specifies the regions of this table.");
         }
@@ -79,7 +73,7 @@ public final class GlobalTableStatusOf {
         }
         String resource = table.get().getMetadata().getName();
         if (table.get().getSpec().getTableReplicas() != null) {
-            return rejected(
+            return Fact.ofRejection(
                     ConditionReason.REPLICAS_SAID,
                     "The Table " + resource
                             + " already specifies spec.tableReplicas. Remove that field or delete this GlobalTable.");
@@ -93,12 +87,10 @@ public final class GlobalTableStatusOf {
                     "The regions are added when you have cut over and removed spec.migration from the Table " + resource
                             + ", and the migration has ended.");
         }
-        List<Condition> conditions = Optional.ofNullable(table.get().getStatus())
-                .map(TableStatus::getConditions)
-                .orElse(List.of());
+        List<Condition> conditions = ResourceStatus.conditionsOf(table.get().getStatus());
         Optional<Fact> stalled = factOf(conditions, ConditionType.STALLED, Fact.Truth.TRUE);
         if (stalled.isPresent()) {
-            return rejected(
+            return Fact.ofRejection(
                     stalled.get().reason(),
                     "Table " + resource + ": " + stalled.get().message());
         }
@@ -155,17 +147,6 @@ public final class GlobalTableStatusOf {
     }
 
     private static List<Fact> waiting(ConditionReason reason, String message) {
-        return List.of(
-                Fact.isFalse(ConditionType.READY, reason, message),
-                Fact.isTrue(ConditionType.RECONCILING, reason, message),
-                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
-    }
-
-    private static List<Fact> rejected(ConditionReason reason, String message) {
-        return List.of(
-                Fact.isFalse(ConditionType.READY, reason, message),
-                Fact.isTrue(ConditionType.STALLED, reason, message),
-                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message),
-                Fact.isTrue(ConditionType.TERMINAL, reason, message));
+        return Fact.ofProgress(Fact.Truth.FALSE, reason, message);
     }
 }

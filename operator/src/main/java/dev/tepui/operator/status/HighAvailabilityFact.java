@@ -93,7 +93,7 @@ public final class HighAvailabilityFact {
         return observed.members().get(host) instanceof NodeResponse.Ok<NodeStatus>(NodeStatus member)
                 && member.ready()
                 && !member.needsRepair()
-                && !DiskFaultFact.isStalled(member)
+                && !ResourceFacts.isStalled(member)
                 && (nodeOf(observed, host) != null || !ZoneSelectors.overlap(observed.pool()));
     }
 

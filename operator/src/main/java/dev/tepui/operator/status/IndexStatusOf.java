@@ -8,8 +8,6 @@ import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.VectorIndex;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
-import dev.tepui.operator.naming.Member;
-import dev.tepui.operator.observe.ObservedTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -69,18 +67,6 @@ final class IndexStatusOf {
                         ConditionReason.INDEXES_UNLISTED,
                         field + ": not set, so the table keeps its existing indexes: " + names
                                 + ". To delete all of them, set " + field + ": []."));
-    }
-
-    /** Reports that vector indexes must wait until all members support them; empty otherwise. */
-    static Optional<Advice> vectorsUnsupported(ObservedTable observed) {
-        boolean isWanted = vectorsInSpec(observed.table())
-                .filter(names -> !names.isEmpty())
-                .isPresent();
-        return !isWanted || observed.pool().filter(Member::supportVectors).isPresent()
-                ? Optional.empty()
-                : Optional.of(new Advice(
-                        ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "vectorIndexes: created when all members of the pool run a release that supports them."));
     }
 
     /** Unknown, for when the pool did not report the indexes; empty if the spec has no index. */

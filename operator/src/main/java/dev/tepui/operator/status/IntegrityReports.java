@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * What the members of a pool currently report about their data.
  *
- * @param members by pod name; without the unreachable members and those of earlier releases
+ * @param members by pod name; without the unreachable members and those of unsupported releases
  * @param comparisons by group; without the groups whose leader reports none
  * @param silent the other members of the pool
  */
@@ -55,7 +55,8 @@ record IntegrityReports(
     /** Why the verification cannot finish now, as a sentence. */
     Optional<String> obstacle() {
         if (!silent.isEmpty()) {
-            return Optional.of("These members are unreachable or run an earlier release: " + NameList.of(silent) + ".");
+            return Optional.of(
+                    "These members are unreachable or run an unsupported release: " + NameList.of(silent) + ".");
         }
         return comparisons.values().stream()
                 .filter(comparison -> comparison.obstacle() != null)

@@ -100,10 +100,8 @@ record MigrationFacts(Migration spec, MigrationState state) {
         if (spec == null) {
             return unsynced(
                     ConditionReason.MIGRATION_ENDING,
-                    "The migration ends when "
-                            + (state.awaitsLateChanges() ? "" : "all members have been upgraded and ")
-                            + "no more late changes are expected. Keep the source and its credentials until then. See"
-                            + " status.migration.message.");
+                    "The migration ends when no more late changes are expected. Keep the source and its credentials"
+                            + " until then. See status.migration.message.");
         }
         if (state.writable()) {
             return isBehind(state.reverseLagSeconds())

@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.Migration;
 import dev.tepui.crd.v1alpha1.MigrationProblem;
 import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.MigrationVerification;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -115,7 +116,7 @@ public final class MigrationStatusOf {
         if (!Conditions.isFalse(status.getConditions(), ConditionType.MIGRATION_SYNCED)) {
             return Optional.empty();
         }
-        return Optional.of(Conditions.find(status.getConditions(), ConditionType.READY)
+        return Optional.of(ResourceStatus.conditionOf(status, ConditionType.READY)
                 .filter(ready -> SWITCHING.contains(ready.getReason()))
                 .map(ready -> Instant.parse(ready.getLastTransitionTime()))
                 .map(since -> now.isBefore(since.plus(SWITCH_EXPECTED_WITHIN)) ? SWITCH_POLL : SLOW_SWITCH_POLL)

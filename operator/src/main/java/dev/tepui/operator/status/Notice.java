@@ -1,11 +1,11 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,12 +38,17 @@ public record Notice(boolean warning, String reason, String message) {
             ConditionType.ADVISORY);
 
     /** The other reasons of their condition are no news. */
-    private static final Set<String> OPENED =
-            Set.of(ConditionReason.STRANGERS_PASS.value(), ConditionReason.NOBODY_LOOKS.value());
+    private static final Set<String> NEWS = Set.of(
+            ConditionReason.STRANGERS_PASS.value(),
+            ConditionReason.NOBODY_LOOKS.value(),
+            ConditionReason.UNSUPPORTED_RELEASE.value(),
+            ConditionReason.RESTARTING_TOGETHER.value());
 
     private static final Set<String> WARNINGS = Set.of(
                     ConditionReason.STRANGERS_PASS,
                     ConditionReason.NOBODY_LOOKS,
+                    ConditionReason.UNSUPPORTED_RELEASE,
+                    ConditionReason.RESTARTING_TOGETHER,
                     ConditionReason.NAME_IN_USE,
                     ConditionReason.RESTORE_STALLED,
                     ConditionReason.REJECTED,
@@ -118,9 +123,10 @@ public record Notice(boolean warning, String reason, String message) {
             .collect(Collectors.toUnmodifiableSet());
 
     /** The notices for the conditions that changed. The same reason in several conditions is reported once. */
-    static List<Notice> between(List<Condition> before, List<Condition> after) {
-        return after.stream()
-                .filter(condition -> OPENED.contains(condition.getReason())
+    public static List<Notice> between(ResourceStatus beforeOrNull, ResourceStatus after) {
+        List<Condition> before = ResourceStatus.conditionsOf(beforeOrNull);
+        return after.getConditions().stream()
+                .filter(condition -> NEWS.contains(condition.getReason())
                         || REPORTED.stream().anyMatch(type -> type.value().equals(condition.getType())))
                 .filter(condition -> hasChanged(before, condition))
                 .map(condition -> new Notice(
@@ -130,13 +136,9 @@ public record Notice(boolean warning, String reason, String message) {
     }
 
     private static boolean hasChanged(List<Condition> before, Condition condition) {
-        Optional<Condition> previous = before == null
-                ? Optional.empty()
-                : before.stream()
-                        .filter(candidate -> Objects.equals(candidate.getType(), condition.getType()))
-                        .findFirst();
-        return previous.filter(found -> Objects.equals(found.getReason(), condition.getReason())
-                        && Objects.equals(found.getStatus(), condition.getStatus()))
-                .isEmpty();
+        return before.stream()
+                .noneMatch(previous -> Objects.equals(previous.getType(), condition.getType())
+                        && Objects.equals(previous.getReason(), condition.getReason())
+                        && Objects.equals(previous.getStatus(), condition.getStatus()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -31,7 +32,7 @@ public final class PlaceholderStatusOf {
             default -> Conditions.factOf(before(table), ConditionType.TABLES_RECOVERED);
         };
         List<Fact> facts = new ArrayList<>(missing.stream().toList());
-        missing.filter(any -> !Conditions.isTrue(status.getConditions(), ConditionType.STALLED))
+        missing.filter(any -> !ResourceStatus.isTrue(status, ConditionType.STALLED))
                 .ifPresent(fact -> facts.add(Fact.isTrue(ConditionType.STALLED, fact.reason(), fact.message())));
         status.setConditions(Conditions.add(
                 status.getConditions(),
@@ -42,6 +43,6 @@ public final class PlaceholderStatusOf {
     }
 
     private static List<Condition> before(Table table) {
-        return table.getStatus() == null ? List.of() : table.getStatus().getConditions();
+        return ResourceStatus.conditionsOf(table.getStatus());
     }
 }

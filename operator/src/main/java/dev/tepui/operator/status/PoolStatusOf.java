@@ -1,10 +1,12 @@
 package dev.tepui.operator.status;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolScalingStatus;
 import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.PoolVersionStatus;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.PoolZoneStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -20,13 +22,17 @@ import dev.tepui.operator.observe.MissingVolumes;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.access.KeyProblem;
 import dev.tepui.operator.plan.pool.BootstrapPlan;
+import dev.tepui.operator.plan.pool.CellScalingPlan;
 import dev.tepui.operator.plan.pool.DesiredCells;
+import dev.tepui.operator.plan.pool.JointRestart;
 import dev.tepui.operator.plan.pool.NameList;
 import dev.tepui.operator.plan.pool.PoolHold;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import dev.tepui.operator.plan.pool.VolumeSizePlan;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +62,7 @@ public final class PoolStatusOf {
         status.setEndpoint(plan.tls().hasPlainService(pool) ? names.endpoint() : names.tlsEndpoint());
         status.setAccelerator(AcceleratorStatusOf.compute(observed, plan.tls()));
         status.setAccess(AccessStatusOf.compute(observed, now));
-        status.setArchive(ArchiveStatusOf.compute(
+        status.setArchive(ObjectStoreStatusOf.archive(
                 observed.statuses(),
                 pool.getSpec().getObjectStore(),
                 before(pool).map(StoragePoolStatus::getArchive).orElse(null)));
@@ -67,7 +73,7 @@ public final class PoolStatusOf {
         status.setRegions(RegionStatusOf.entries(observed, outcome.regions()));
         status.setCells(plan.scaling().cells());
         status.setMembership(plan.change().status());
-        status.setScaling(ScalingStatusOf.compute(pool, plan.scaling(), now));
+        status.setScaling(scalingProgress(pool, plan.scaling(), now));
         status.setQuorumLoss(plan.recovery()
                 .loss()
                 .map(loss -> QuorumLossStatusOf.compute(observed, loss))
@@ -130,12 +136,9 @@ public final class PoolStatusOf {
 
     private static StoragePoolStatus notStarted(StoragePool pool, Fact cause, Instant now) {
         StoragePoolStatus status = copy(pool);
-        Long generation = pool.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
         List<Fact> facts = List.of(Fact.isFalse(ConditionType.READY, cause.reason(), cause.message()), cause);
-        status.setConditions(Conditions.merge(conditionsBefore(pool), facts, generation, now));
-        return status;
+        return StatusCopy.complete(status, pool, Conditions::merge, facts, now);
     }
 
     /** The status of a pool whose deletion is blocked. */
@@ -149,13 +152,7 @@ public final class PoolStatusOf {
 
     /** The status of a paused pool: the last known values and the Paused condition. */
     public static StoragePoolStatus paused(StoragePool pool, Instant now) {
-        StoragePoolStatus status = copy(pool);
-        List<Fact> facts =
-                List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
-        // Keeps the last reconciled generation, because a newer spec is not reconciled while paused.
-        Long inspected = status.getObservedGeneration();
-        status.setConditions(Conditions.amend(conditionsBefore(pool), facts, inspected, now));
-        return status;
+        return StatusCopy.paused(copy(pool), now);
     }
 
     /** The status of a pool after an unexpected error. */
@@ -173,7 +170,7 @@ public final class PoolStatusOf {
     public static List<Notice> notices(StoragePool pool, StoragePoolStatus after) {
         return Stream.of(
                         DamageStatusOf.notices(pool.getStatus(), after),
-                        Notice.between(conditionsBefore(pool), after.getConditions()),
+                        Notice.between(pool.getStatus(), after),
                         ChangeNotices.between(pool, after).stream().toList())
                 .flatMap(List::stream)
                 .toList();
@@ -203,7 +200,7 @@ public final class PoolStatusOf {
 
     /** The event for a cell count that autoscaling wrote because of the load or its bounds. */
     public static Notice scaled(StoragePool pool, DesiredCells cells) {
-        Fact fact = AutoscalingFact.changed(pool, cells);
+        Fact fact = AutoscalingStatusOf.changed(pool, cells);
         return new Notice(false, fact.reason().value(), fact.message());
     }
 
@@ -239,6 +236,8 @@ public final class PoolStatusOf {
                     ConditionType.STALLED,
                     ConditionReason.OBJECT_REFUSED,
                     "The Kubernetes API rejected objects of the pool. " + String.join("; ", outcome.refused())));
+        } else if (plan.jointRestart() != JointRestart.UNNECESSARY) {
+            facts.add(unsupportedRelease(observed, plan));
         } else if (outcome.expansionRejected().isPresent()
                 && !skipsExpansion
                 && plan.change().message().isEmpty()) {
@@ -265,16 +264,16 @@ public final class PoolStatusOf {
         }
         QuorumLossStatusOf.fact(observed, plan.recovery()).ifPresent(facts::add);
         PoisonEntryStatusOf.fact(observed.pool(), plan.poisonEntries()).ifPresent(facts::add);
-        StorageLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
-        DiskFaultFact.of(observed).ifPresent(facts::add);
-        MemoryLowFact.of(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
+        ResourceFacts.storageLow(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
+        ResourceFacts.diskFault(observed).ifPresent(facts::add);
+        ResourceFacts.memoryLow(observed, conditionsBefore(observed.pool())).ifPresent(facts::add);
         HighAvailabilityFact.ofPool(observed, ready).ifPresent(facts::add);
-        ObjectStoreFact.of(observed).ifPresent(facts::add);
+        ObjectStoreStatusOf.reachable(observed).ifPresent(facts::add);
         facts.add(AwsAccessFact.of(observed.pool(), observed.statuses()));
         facts.addAll(RecoveryFacts.of(observed, conditionsBefore(observed.pool())));
         EncryptionFact.of(observed).ifPresent(facts::add);
         TlsFact.of(observed, plan.tls()).ifPresent(facts::add);
-        AutoscalingFact.of(observed, outcome.scaled(), conditionsBefore(observed.pool()))
+        AutoscalingStatusOf.fact(observed, outcome.scaled(), conditionsBefore(observed.pool()))
                 .ifPresent(facts::add);
         return facts;
     }
@@ -284,6 +283,32 @@ public final class PoolStatusOf {
                 + (observed.statefulSets().isEmpty()
                         ? " No member is started until you correct this."
                         : " The members keep their current pods until you correct this.");
+    }
+
+    private static Fact unsupportedRelease(ObservedPool observed, PoolPlan plan) {
+        if (plan.jointRestart() == JointRestart.IN_PROGRESS) {
+            return Fact.isTrue(
+                    ConditionType.RECONCILING,
+                    ConditionReason.RESTARTING_TOGETHER,
+                    "All members restart together, because their release is too old for a rolling upgrade. The pool"
+                            + " serves again when they have replayed their logs." + troubles(observed));
+        }
+        String problem = "The operator does not support the release that the members run, and changes neither the"
+                + " pool's members nor its tables. ";
+        return plan.jointRestart() == JointRestart.AWAITS_WINDOW
+                ? Fact.isTrue(
+                        ConditionType.RECONCILING,
+                        ConditionReason.UNSUPPORTED_RELEASE,
+                        problem + "All members restart together in the next maintenance window"
+                                + plan.nextWindow()
+                                        .map(start -> ", at " + start)
+                                        .orElse("") + ".")
+                : Fact.isTrue(
+                        ConditionType.STALLED,
+                        ConditionReason.UNSUPPORTED_RELEASE,
+                        problem + "Set spec.image to the image of the operator's release, or remove that field if the"
+                                + " chart's default is that image. All members then restart together, and keep"
+                                + " their data.");
     }
 
     private static String heldBack(ObservedPool observed, PoolPlan plan) {
@@ -422,6 +447,35 @@ public final class PoolStatusOf {
     }
 
     private static List<Condition> conditionsBefore(StoragePool pool) {
-        return before(pool).map(StoragePoolStatus::getConditions).orElse(List.of());
+        return ResourceStatus.conditionsOf(pool.getStatus());
+    }
+
+    /**
+     * Computes a pool's progress in moving its replication groups between cells. Null if no group has to move. The
+     * estimate assumes that the remaining groups move as fast as the finished ones.
+     */
+    private static PoolScalingStatus scalingProgress(StoragePool pool, CellScalingPlan scaling, Instant now) {
+        int left = scaling.groupsLeft();
+        if (left == 0) {
+            return null;
+        }
+        PoolScalingStatus before =
+                pool.getStatus() == null ? null : pool.getStatus().getScaling();
+        if (before == null || before.groupsToMove() == null || before.groupsToMove() < left) {
+            return new PoolScalingStatus(
+                    left, left, now.truncatedTo(ChronoUnit.SECONDS).toString(), null);
+        }
+        int moved = before.groupsToMove() - left;
+        if (before.groupsLeft() != null && before.groupsLeft() == left) {
+            // Unchanged: an estimate that drifted on every reconciliation would cause a write each time.
+            return before;
+        }
+        Duration soFar = Duration.between(Instant.parse(before.startTime()), now);
+        String end = moved == 0
+                ? null
+                : now.plus(soFar.multipliedBy(left).dividedBy(moved))
+                        .truncatedTo(ChronoUnit.SECONDS)
+                        .toString();
+        return new PoolScalingStatus(before.groupsToMove(), left, before.startTime(), end);
     }
 }

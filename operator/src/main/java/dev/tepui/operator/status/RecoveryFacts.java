@@ -20,10 +20,8 @@ final class RecoveryFacts {
 
     /** The conditions keep their values while no member can report them. */
     static List<Fact> of(ObservedPool observed, List<Condition> before) {
-        Optional<NodeStatus> leader = observed.statuses().stream()
-                .filter(node -> node.groups().stream()
-                        .anyMatch(group -> group.group() == NodeStatus.CATALOGUE_GROUP && group.isLeader()))
-                .findFirst();
+        Optional<NodeStatus> leader =
+                observed.statuses().stream().filter(NodeStatus::leadsCatalogue).findFirst();
         Optional<Fact> recovered = leader.isPresent()
                 ? leader.map(NodeStatus::objectStore)
                         .map(NodeStatus.ObjectStore::recovery)

@@ -3,7 +3,10 @@ package dev.tepui.operator.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.ContinuousBackupsStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
+import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
 import dev.tepui.crd.v1alpha1.RestoreSummary;
+import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
@@ -11,15 +14,17 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.TableDeclaration;
 import dev.tepui.operator.observe.RestoreOrigin;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes a Table's point-in-time recovery (PITR) status, and the source that the table was restored from. */
-final class RecoveryStatusOf {
+public final class RecoveryStatusOf {
     /** A new recovery point appears every minute. Publishing each one would cost one write per table. */
     private static final Duration REFRESH = Duration.ofMinutes(5);
 
@@ -28,6 +33,8 @@ final class RecoveryStatusOf {
 
     /** The number of gaps that a condition lists. */
     private static final int GAPS_MAX = 5;
+
+    private static final Duration WINDOW_CHANGES_WITHIN = Duration.ofMinutes(3);
 
     private RecoveryStatusOf() {}
 
@@ -183,5 +190,21 @@ final class RecoveryStatusOf {
             return "backup " + source.get("backupArn").asText();
         }
         return source.has("importArn") ? "import " + source.get("importArn").asText() : "an empty table";
+    }
+
+    /**
+     * Whether the table was just restored in place, or its pool has just become ready after a forced recovery. It then
+     * gets a new recovery window, so its status is polled more often.
+     */
+    public static boolean isWindowChangeLikely(TableStatus status, Optional<StoragePool> pool, Instant now) {
+        Optional<String> switched =
+                Optional.ofNullable(status.getRestoreInPlace()).map(RestoreInPlaceStatus::switchDateTime);
+        Optional<String> recovered = pool.map(found -> found.getStatus())
+                .filter(known -> known.getRecoveryEpoch() != null)
+                .flatMap(known -> ResourceStatus.conditionOf(known, ConditionType.READY))
+                .map(Condition::getLastTransitionTime);
+        return Stream.concat(switched.stream(), recovered.stream())
+                .anyMatch(
+                        time -> Instant.parse(time).plus(WINDOW_CHANGES_WITHIN).isAfter(now));
     }
 }

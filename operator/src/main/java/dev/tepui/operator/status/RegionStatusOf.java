@@ -49,18 +49,13 @@ final class RegionStatusOf {
      */
     private static Optional<NodeStatus.Region> reported(ObservedPool observed, String region) {
         return observed.statuses().stream()
-                .sorted((one, other) -> Boolean.compare(leadsCatalogue(other), leadsCatalogue(one)))
+                .sorted((one, other) -> Boolean.compare(other.leadsCatalogue(), one.leadsCatalogue()))
                 .map(NodeStatus::regions)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .flatMap(regions -> regions.stream()
                         .filter(known -> region.equals(known.region()))
                         .findFirst());
-    }
-
-    private static boolean leadsCatalogue(NodeStatus node) {
-        return node.groups().stream()
-                .anyMatch(group -> group.group() == NodeStatus.CATALOGUE_GROUP && group.isLeader());
     }
 
     /** Omits the measured skew, which changes constantly. */

@@ -5,6 +5,7 @@ import dev.tepui.admin.InPlaceRestoreState.Last;
 import dev.tepui.admin.InPlaceRestoreState.Staged;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
 import dev.tepui.crd.v1alpha1.RestoreSource;
@@ -37,11 +38,8 @@ public final class RestoreStatusOf {
     public static void add(
             TableStatus status, ObservedTable observed, Optional<NodeResponse<TableState>> response, Instant now) {
         Table table = observed.table();
-        List<Condition> before =
-                table.getStatus() == null ? List.of() : table.getStatus().getConditions();
-        Optional<TableState> state = response.filter(NodeResponse.Ok.class::isInstance)
-                .or(observed::inPool)
-                .map(answer -> answer instanceof NodeResponse.Ok<TableState>(TableState known) ? known : null);
+        List<Condition> before = ResourceStatus.conditionsOf(table.getStatus());
+        Optional<TableState> state = response.flatMap(NodeResponse::result).or(observed::state);
         List<Fact> facts = new ArrayList<>();
         if (state.isEmpty()) {
             Conditions.factOf(before, TYPE).ifPresent(facts::add);
@@ -51,8 +49,7 @@ public final class RestoreStatusOf {
             status.setRestoreInPlace(describe(table, state.get().restoreInPlace(), accepted));
             Optional<Fact> restored = restored(observed, state.get(), status.getRestoreInPlace(), response);
             restored.ifPresent(facts::add);
-            if (Conditions.find(status.getConditions(), ConditionType.RECONCILING)
-                    .isEmpty()) {
+            if (ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty()) {
                 reconciling(restored, state.get().restoreInPlace().last()).ifPresent(facts::add);
             }
         }
@@ -167,8 +164,7 @@ public final class RestoreStatusOf {
                 Fact.isFalse(
                         TYPE,
                         ConditionReason.RESTORE_SOURCE_NOT_FOUND,
-                        "The pool does not have the source in restoreInPlace.from, or runs a release without"
-                                + " restore in place.");
+                        "The pool does not have the source in restoreInPlace.from.");
             case NodeResponse.Invalid<TableState>(String message) ->
                 Fact.isFalse(TYPE, ConditionReason.REJECTED, message);
             case NodeResponse.Conflict<TableState>(String message) -> retrying(message);

@@ -3,6 +3,7 @@ package dev.tepui.operator.status;
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.BackupScheduleStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
@@ -22,11 +23,6 @@ public final class ScheduleStatusOf {
     /** The reasons for which a backup that is not ready yet does not count as a problem. */
     private static final Set<String> HARMLESS =
             Set.of(ConditionReason.CREATING.value(), ConditionReason.HIBERNATED.value());
-
-    /** One of the ways in which {@link Conditions} combines new facts with the previous conditions. */
-    private interface Update {
-        List<Condition> apply(List<Condition> before, List<Fact> facts, Long generation, Instant now);
-    }
 
     private ScheduleStatusOf() {}
 
@@ -76,16 +72,10 @@ public final class ScheduleStatusOf {
 
     /** The status of a schedule after an unexpected error. */
     public static BackupScheduleStatus failed(BackupSchedule schedule, String message, Instant now) {
-        BackupScheduleStatus before = schedule.getStatus() == null ? new BackupScheduleStatus() : schedule.getStatus();
         List<Fact> facts = List.of(
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message));
-        return withConditions(copy(before), schedule, Conditions::amendAfterError, facts, now);
-    }
-
-    /** The events for the changes between the schedule's current status and the new one. */
-    public static List<Notice> notices(BackupSchedule schedule, BackupScheduleStatus after) {
-        return Notice.between(conditionsBefore(schedule), after.getConditions());
+        return withConditions(copy(schedule.getStatus()), schedule, Conditions::amendAfterError, facts, now);
     }
 
     /** Depends only on the latest backup. */
@@ -106,8 +96,7 @@ public final class ScheduleStatusOf {
     }
 
     private static Optional<String> problem(Backup last) {
-        return Optional.ofNullable(last.getStatus())
-                .flatMap(status -> Conditions.find(status.getConditions(), ConditionType.READY))
+        return ResourceStatus.conditionOf(last.getStatus(), ConditionType.READY)
                 .filter(ready -> !Fact.Truth.TRUE.value().equals(ready.getStatus()))
                 .filter(ready -> !HARMLESS.contains(ready.getReason()))
                 .map(ready ->
@@ -148,12 +137,13 @@ public final class ScheduleStatusOf {
     }
 
     private static BackupScheduleStatus withConditions(
-            BackupScheduleStatus status, BackupSchedule schedule, Update update, List<Fact> facts, Instant now) {
-        Long generation = schedule.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
+            BackupScheduleStatus status,
+            BackupSchedule schedule,
+            StatusCopy.Update update,
+            List<Fact> facts,
+            Instant now) {
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(schedule));
-        status.setConditions(update.apply(conditionsBefore(schedule), facts, generation, now));
-        return status;
+        return StatusCopy.complete(status, schedule, update, facts, now);
     }
 
     private static BackupScheduleStatus copy(BackupScheduleStatus status) {
@@ -161,8 +151,6 @@ public final class ScheduleStatusOf {
     }
 
     private static List<Condition> conditionsBefore(BackupSchedule schedule) {
-        return Optional.ofNullable(schedule.getStatus())
-                .map(BackupScheduleStatus::getConditions)
-                .orElse(List.of());
+        return ResourceStatus.conditionsOf(schedule.getStatus());
     }
 }

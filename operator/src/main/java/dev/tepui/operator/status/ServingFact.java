@@ -51,7 +51,7 @@ final class ServingFact {
         if (!observed.hasReadyMember()) {
             return withoutReadyMember(observed);
         }
-        Optional<Fact> stalledDisks = DiskFaultFact.notReady(observed);
+        Optional<Fact> stalledDisks = ResourceFacts.notReadyForDisks(observed);
         if (stalledDisks.isPresent()) {
             return stalledDisks.get();
         }

@@ -7,7 +7,7 @@ import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.observe.ObservedTable;
-import dev.tepui.operator.plan.table.SupportedSinks;
+import dev.tepui.operator.plan.table.DeclaredSinks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,21 +45,9 @@ final class SinkStatusOf {
         return names.isEmpty() ? null : names;
     }
 
-    /** Reports sinks that wait for an upgrade of the pool; empty if there are none. */
-    static Optional<Advice> notYetSupported(ObservedTable observed) {
-        List<String> settings = SupportedSinks.unsupportedSettings(observed);
-        return settings.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Advice(
-                        ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "streamSinks: a sink with " + String.join(" or ", settings)
-                                + " is created or changed when all members of the pool run a release that supports"
-                                + " it."));
-    }
-
     /** Reports function sinks that wait for their Secret; empty if there are none. */
     static Optional<Advice> awaitingSecret(ObservedTable observed) {
-        List<String> names = SupportedSinks.withUnusableRuntimeSecret(observed);
+        List<String> names = DeclaredSinks.withUnusableRuntimeSecret(observed);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Advice(

@@ -3,9 +3,9 @@ package dev.tepui.operator.status;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.definition.EffectiveDefinition.Advice;
-import dev.tepui.crd.definition.SpecInsights;
 import dev.tepui.crd.definition.UsedAttributes;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.TimeToLiveStatus;
@@ -13,7 +13,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.TableFromCreateTable;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
@@ -24,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +36,7 @@ public final class TableStatusOf {
     private static final String GLOBAL_TABLE_VERSION = "2019.11.21";
     private static final String CREATING = "CREATING";
     private static final String BEING_CREATED = "The table is being created.";
+    private static final Set<ConditionType> WITHHELD = Set.of(ConditionType.READY, ConditionType.RESOURCE_SYNCED);
 
     private TableStatusOf() {}
 
@@ -81,7 +82,7 @@ public final class TableStatusOf {
         MigrationStatusOf.addFacts(facts, table, state);
         state.ifPresent(known -> RequestedProtection.of(observed, effective)
                 .missingFor(table, known)
-                .ifPresent(missing -> ProtectionStatusOf.addFacts(facts, missing, known)));
+                .ifPresent(missing -> addMissingProtection(facts, missing, known)));
         unusableSecrets(observed).ifPresent(facts::add);
         observed.pool()
                 .flatMap(pool -> IntegrityFacts.ofTable(pool, tenancy.storedName(pool, observed.tableName())))
@@ -92,20 +93,13 @@ public final class TableStatusOf {
                 .ifPresent(facts::add);
         List<Advice> all = applicable(effective.advice(), table, state);
         state.ifPresent(known -> all.addAll(0, IndexStatusOf.unlisted(table, known)));
-        state.flatMap(known -> IndexStatusOf.vectorsUnsupported(observed)).ifPresent(all::add);
-        state.flatMap(known -> notYetScaled(table, known)).ifPresent(all::add);
         state.flatMap(known -> RestoreStatusOf.ignoredRestoreFrom(table, known)).ifPresent(all::add);
-        state.flatMap(known -> SinkStatusOf.notYetSupported(observed)).ifPresent(all::add);
         SinkStatusOf.awaitingSecret(observed).ifPresent(all::add);
-        notYetTracked(observed).ifPresent(all::add);
         EncryptionFact.advice(observed).ifPresent(all::add);
         state.map(TableStatusOf::policyAdvice).ifPresent(all::addAll);
         advisory(all).ifPresent(facts::add);
         status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(table));
-        Long generation = table.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
-        status.setConditions(Conditions.merge(conditionsBefore(table), facts, generation, now));
-        return status;
+        return StatusCopy.complete(status, table, Conditions::merge, facts, now);
     }
 
     /** An index that the spec omits stays, so only the pool knows which attributes an existing table uses. */
@@ -126,24 +120,6 @@ public final class TableStatusOf {
                 .reduce((first, second) -> first + " " + second)
                 .map(message ->
                         Fact.isTrue(ConditionType.CREDENTIALS_INVALID, ConditionReason.SECRET_UNUSABLE, message));
-    }
-
-    private static Optional<Advice> notYetScaled(Table table, TableState state) {
-        return table.getSpec().getAutoscaling() == null || state.autoscaling() != null
-                ? Optional.empty()
-                : Optional.of(new Advice(
-                        ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "autoscaling: takes effect when all members of the pool run a release that supports it."));
-    }
-
-    private static Optional<Advice> notYetTracked(ObservedTable observed) {
-        return observed.pool()
-                .filter(pool -> Member.areBootstrapped(pool) && !Member.supportInsights(pool))
-                .filter(pool -> SpecInsights.isAnyEnabled(observed.table().getSpec()))
-                .map(pool -> new Advice(
-                        ConditionReason.FIELD_WITHOUT_EFFECT,
-                        "contributorInsights: takes effect when all members of the pool run a release that"
-                                + " supports it."));
     }
 
     /** Keeps the last known condition while the pool reports nothing. */
@@ -170,33 +146,20 @@ public final class TableStatusOf {
 
     /** The status of a table whose deletion is blocked until the user acts. The table continues to serve. */
     public static TableStatus deletionBlocked(Table table, ConditionReason reason, String message, Instant now) {
-        List<Fact> facts = Fact.ofBlockedDeletion(reason, message);
-        TableStatus status = copy(table);
-        Long generation = table.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
-        status.setConditions(Conditions.amend(conditionsBefore(table), facts, generation, now));
-        return status;
+        return StatusCopy.complete(copy(table), table, Conditions::amend, Fact.ofBlockedDeletion(reason, message), now);
     }
 
     /** The status of a paused table: the last known values and the Paused condition. */
     public static TableStatus paused(Table table, Instant now) {
-        TableStatus status = copy(table);
-        List<Fact> facts =
-                List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
-        Long inspected = status.getObservedGeneration();
-        status.setConditions(Conditions.amend(conditionsBefore(table), facts, inspected, now));
-        return status;
+        return StatusCopy.paused(copy(table), now);
     }
 
     /** The status of a table that is being deleted. */
     public static TableStatus deleting(Table table, ConditionReason reason, String message, Instant now) {
         TableStatus status = copy(table);
         status.setTableStatus(TableState.DELETING);
-        List<Fact> facts = List.of(
-                Fact.isFalse(ConditionType.READY, reason, message),
-                Fact.isTrue(ConditionType.RECONCILING, reason, message),
-                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message));
-        return withConditions(status, table, facts, now);
+        return StatusCopy.complete(
+                status, table, Conditions::merge, Fact.ofProgress(Fact.Truth.FALSE, reason, message), now);
     }
 
     /** The status of a deleted table whose sinks have undelivered changes. */
@@ -213,18 +176,14 @@ public final class TableStatusOf {
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isUnknown(ConditionType.RESOURCE_SYNCED, ConditionReason.RECONCILE_ERROR, message));
-        TableStatus status = copy(table);
-        Long generation = table.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
-        status.setConditions(Conditions.amendAfterError(conditionsBefore(table), facts, generation, now));
-        return status;
+        return StatusCopy.complete(copy(table), table, Conditions::amendAfterError, facts, now);
     }
 
     /** The events for the changes between the table's current status and the new one. */
     public static List<Notice> notices(Table table, TableStatus after) {
         return Stream.concat(
                         MigrationStatusOf.rollback(table, after).stream(),
-                        Notice.between(conditionsBefore(table), after.getConditions()).stream())
+                        Notice.between(table.getStatus(), after).stream())
                 .toList();
     }
 
@@ -344,8 +303,7 @@ public final class TableStatusOf {
             return notYetActive(ConditionType.READY, Fact.Truth.FALSE, state);
         }
         Optional<Condition> poolProblem = observed.pool()
-                .map(pool -> pool.getStatus())
-                .flatMap(status -> Conditions.find(status.getConditions(), ConditionType.READY))
+                .flatMap(pool -> ResourceStatus.conditionOf(pool.getStatus(), ConditionType.READY))
                 .filter(ready -> Fact.Truth.FALSE.value().equals(ready.getStatus()));
         return poolProblem
                 .map(problem -> Fact.isFalse(
@@ -373,10 +331,9 @@ public final class TableStatusOf {
     }
 
     private static List<Fact> waiting(ObservedTable observed, ConditionReason reason, String message) {
-        boolean served = Conditions.isTrue(conditionsBefore(observed.table()), ConditionType.READY)
-                || Conditions.find(conditionsBefore(observed.table()), ConditionType.READY)
-                        .filter(ready -> Fact.Truth.UNKNOWN.value().equals(ready.getStatus()))
-                        .isPresent();
+        boolean served = ResourceStatus.conditionOf(observed.table().getStatus(), ConditionType.READY)
+                .filter(ready -> !Fact.Truth.FALSE.value().equals(ready.getStatus()))
+                .isPresent();
         // The pool may be serving while the operator cannot reach it, so Ready is Unknown rather than False.
         Fact ready = served && reason == ConditionReason.POOL_UNREACHABLE
                 ? Fact.isUnknown(ConditionType.READY, reason, message)
@@ -390,11 +347,7 @@ public final class TableStatusOf {
     }
 
     private static List<Fact> rejected(ObservedTable observed, ConditionReason reason, String message) {
-        List<Fact> facts = new ArrayList<>(List.of(
-                Fact.isFalse(ConditionType.READY, reason, message),
-                Fact.isTrue(ConditionType.STALLED, reason, message),
-                Fact.isFalse(ConditionType.RESOURCE_SYNCED, reason, message),
-                Fact.isTrue(ConditionType.TERMINAL, reason, message)));
+        List<Fact> facts = new ArrayList<>(Fact.ofRejection(reason, message));
         IndexStatusOf.unknown(observed.table(), reason, message).ifPresent(facts::add);
         return facts;
     }
@@ -448,22 +401,13 @@ public final class TableStatusOf {
                         stateOrNull.lagSeconds());
     }
 
-    private static TableStatus withConditions(TableStatus status, Table table, List<Fact> facts, Instant now) {
-        status.setObservedGeneration(table.getMetadata().getGeneration());
-        status.setConditions(Conditions.merge(
-                conditionsBefore(table), facts, table.getMetadata().getGeneration(), now));
-        return status;
-    }
-
     /** Copies the last known values, which remain if the pool reports nothing. */
     private static TableStatus copy(Table table) {
         return StatusCopy.of(table.getStatus(), TableStatus.class);
     }
 
     private static List<Condition> conditionsBefore(Table table) {
-        return Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getConditions)
-                .orElse(List.of());
+        return ResourceStatus.conditionsOf(table.getStatus());
     }
 
     /** Computes the advice for the resource policies of a table and its stream. */
@@ -472,5 +416,32 @@ public final class TableStatusOf {
                 .flatMap(policies -> policies.warnings().stream())
                 .map(warning -> new Advice(ConditionReason.RESOURCE_POLICY, "resourcePolicy: " + warning))
                 .toList();
+    }
+
+    /**
+     * Adds the protection that an existing table lacks to the other facts about it. A fact that already reports a
+     * problem stays.
+     */
+    private static void addMissingProtection(List<Fact> facts, RequestedProtection.Missing missing, TableState state) {
+        if (has(facts, ConditionType.STALLED) || !missing.needsAction() && !state.isActive()) {
+            return;
+        }
+        ConditionReason reason =
+                missing.needsAction() ? ConditionReason.PROTECTION_UNAVAILABLE : ConditionReason.PROTECTION_PENDING;
+        String message = (state.isActive() ? "The table serves requests, but" : "The table")
+                + " lacks protection that it asks for. " + missing.message();
+        facts.replaceAll(fact -> WITHHELD.contains(fact.type()) && fact.truth() == Fact.Truth.TRUE
+                ? Fact.isFalse(fact.type(), reason, message)
+                : fact);
+        if (missing.needsAction()) {
+            facts.removeIf(fact -> fact.type() == ConditionType.RECONCILING);
+            facts.add(Fact.isTrue(ConditionType.STALLED, reason, message));
+        } else if (!has(facts, ConditionType.RECONCILING)) {
+            facts.add(Fact.isTrue(ConditionType.RECONCILING, reason, message));
+        }
+    }
+
+    private static boolean has(List<Fact> facts, ConditionType type) {
+        return facts.stream().anyMatch(fact -> fact.type() == type);
     }
 }

@@ -2,6 +2,7 @@ package dev.tepui.operator.table;
 
 import dev.tepui.crd.v1alpha1.GlobalTable;
 import dev.tepui.crd.v1alpha1.GlobalTableStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.StatusApplier;
@@ -11,7 +12,6 @@ import dev.tepui.operator.observe.ClaimedTables;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableObserver;
 import dev.tepui.operator.observe.UpdateFilter;
-import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.GlobalTableStatusOf;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -78,8 +78,6 @@ public class GlobalTableReconciler implements Reconciler<GlobalTable> {
         }
         return UpdateControl.<GlobalTable>noUpdate()
                 .rescheduleAfter(
-                        Conditions.isTrue(status.getConditions(), ConditionType.READY)
-                                ? settings.refresh()
-                                : WHILE_WAITING);
+                        ResourceStatus.isTrue(status, ConditionType.READY) ? settings.refresh() : WHILE_WAITING);
     }
 }

@@ -7,6 +7,7 @@ import dev.tepui.operator.apply.TableApplier;
 import dev.tepui.operator.apply.TenantCalls;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
+import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.RecoverySettings;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -56,7 +57,9 @@ public class PoolRecoveryReconciler implements Reconciler<StoragePool> {
         if (!RecoverySettings.isRecovering(pool) || pool.isMarkedForDeletion()) {
             return UpdateControl.noUpdate();
         }
-        if (!observer.isManagedByAnotherOperator(pool) && !Annotations.isPaused(pool)) {
+        if (Member.haveSupportedVersion(pool)
+                && !observer.isManagedByAnotherOperator(pool)
+                && !Annotations.isPaused(pool)) {
             TenantCalls.forEach(
                     pool,
                     tenancy -> observer.access(pool, tenancy)

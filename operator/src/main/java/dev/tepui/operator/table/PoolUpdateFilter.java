@@ -1,11 +1,11 @@
 package dev.tepui.operator.table;
 
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.RecoverySettings;
-import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.HighAvailabilityFact;
 import dev.tepui.operator.status.IntegrityFacts;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -25,24 +25,22 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             Integer cells,
             String ready,
             String problem,
-            boolean backups,
-            boolean integrations,
+            boolean supportedVersion,
             boolean objectStore,
             boolean recovers,
             List<String> tablesToRestore,
             Optional<String> availabilityWarning) {
         static Reported of(StoragePool pool) {
             StoragePoolStatus status = pool.getStatus() == null ? new StoragePoolStatus() : pool.getStatus();
-            Optional<Condition> ready = Conditions.find(status.getConditions(), ConditionType.READY);
-            boolean serves = Conditions.isTrue(status.getConditions(), ConditionType.READY);
+            Optional<Condition> ready = ResourceStatus.conditionOf(status, ConditionType.READY);
+            boolean serves = ResourceStatus.isTrue(status, ConditionType.READY);
             return new Reported(
                     pool.getMetadata().getGeneration(),
                     status.getFormed(),
                     status.getCells(),
                     ready.map(Condition::getStatus).orElse(null),
                     serves ? null : ready.map(Condition::getMessage).orElse(null),
-                    Member.supportBackups(pool),
-                    Member.supportIntegrations(pool),
+                    Member.haveSupportedVersion(pool),
                     pool.getSpec() != null && Member.haveObjectStore(pool),
                     RecoverySettings.isRecovering(pool),
                     IntegrityFacts.tablesToRestore(pool),

@@ -4,6 +4,7 @@ import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.GlobalTable;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
@@ -14,7 +15,6 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.apply.StatusApplier;
 import dev.tepui.operator.apply.TableApplier;
 import dev.tepui.operator.desired.DesiredRegions;
-import dev.tepui.operator.failure.FailureText;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.TableNames;
@@ -27,7 +27,7 @@ import dev.tepui.operator.observe.ObservedTable;
 import dev.tepui.operator.observe.RecreatedResources;
 import dev.tepui.operator.observe.TableListings;
 import dev.tepui.operator.observe.TableObserver;
-import dev.tepui.operator.observe.TerminatingNamespace;
+import dev.tepui.operator.observe.TenantObserver;
 import dev.tepui.operator.observe.UpdateFilter;
 import dev.tepui.operator.plan.access.CredentialsPlan;
 import dev.tepui.operator.plan.access.SecretProblem;
@@ -38,12 +38,11 @@ import dev.tepui.operator.plan.table.TableDeletion;
 import dev.tepui.operator.plan.table.TableHold;
 import dev.tepui.operator.plan.table.TablePlan;
 import dev.tepui.operator.plan.table.UndoPlan;
-import dev.tepui.operator.status.Conditions;
 import dev.tepui.operator.status.ForeignFinalizers;
 import dev.tepui.operator.status.MigrationStatusOf;
 import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.PlaceholderStatusOf;
-import dev.tepui.operator.status.RecoveryWindowChange;
+import dev.tepui.operator.status.RecoveryStatusOf;
 import dev.tepui.operator.status.RestoreStatusOf;
 import dev.tepui.operator.status.TableStatusOf;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -57,7 +56,6 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.Cache;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
@@ -149,12 +147,6 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     @Override
     public List<EventSource<?, Table>> prepareEventSources(EventSourceContext<Table> context) {
         claimed.readFrom(context.getPrimaryCache());
-        InformerEventSourceConfiguration<StoragePool> pools = InformerEventSourceConfiguration.from(
-                        StoragePool.class, Table.class)
-                .withSecondaryToPrimaryMapper(pool -> tablesOf(pool, context))
-                .withPrimaryToSecondaryMapper((Table table) -> Set.of(poolOf(table)))
-                .withOnUpdateFilter(new PoolUpdateFilter())
-                .build();
         InformerEventSourceConfiguration<GlobalTable> globalTables = InformerEventSourceConfiguration.from(
                         GlobalTable.class, Table.class)
                 .withSecondaryToPrimaryMapper(global -> tablesOf(global, context))
@@ -164,7 +156,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                         .equals(before.getMetadata().getGeneration()))
                 .build();
         return List.of(
-                new InformerEventSource<>(pools, context),
+                TenantObserver.pools(Table.class, TableObserver::poolOf, new PoolUpdateFilter(), context),
                 new InformerEventSource<>(globalTables, context),
                 CredentialsObserver.secretsOfTables(context),
                 new RecreatedResources<>(context));
@@ -295,20 +287,8 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
 
     @Override
     public ErrorStatusUpdateControl<Table> updateErrorStatus(Table table, Context<Table> context, Exception failure) {
-        if (TerminatingNamespace.isReasonOf(failure)) {
-            LOG.infof(
-                    "skipping a Table in a terminating namespace namespace=%s name=%s",
-                    table.getMetadata().getNamespace(), table.getMetadata().getName());
-            return TerminatingNamespace.withoutRetry();
-        }
-        LOG.errorf(
-                failure,
-                "cannot reconcile a Table namespace=%s name=%s",
-                table.getMetadata().getNamespace(),
-                table.getMetadata().getName());
-        statusApplier.write(
-                table, TableStatusOf.failed(table, FailureText.ofReconciliation(failure), clock.instant()), context);
-        return ErrorStatusUpdateControl.noStatusUpdate();
+        return statusApplier.writeFailure(
+                table, failure, message -> TableStatusOf.failed(table, message, clock.instant()), context);
     }
 
     /** The operator does not see the resource again, so this is its last status. */
@@ -361,7 +341,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                 && keep.reason() == ConditionReason.CREATED_BEFORE_RECOVERY) {
             return WHILE_WAITING;
         }
-        Duration usual = RecoveryWindowChange.isLikely(status, observed.pool(), clock.instant())
+        Duration usual = RecoveryStatusOf.isWindowChangeLikely(status, observed.pool(), clock.instant())
                 ? Collections.min(List.of(WHILE_WAITING, usualInterval(status)))
                 : usualInterval(status);
         return MigrationStatusOf.pollInterval(status, clock.instant())
@@ -370,39 +350,30 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
     }
 
     private Duration usualInterval(TableStatus status) {
-        boolean waitsForAnother = Conditions.find(status.getConditions(), ConditionType.STALLED)
-                .filter(condition -> ConditionReason.NAME_IN_USE.value().equals(condition.getReason()))
-                .isPresent();
-        if (waitsForAnother) {
+        if (ResourceStatus.hasReason(status, ConditionType.STALLED, ConditionReason.NAME_IN_USE)) {
             // If the other resource is being deleted, it also waits, until this one has adopted the table.
             return WHILE_WAITING;
         }
-        boolean settled = Conditions.find(status.getConditions(), ConditionType.RECONCILING)
-                .isEmpty();
-        if (settled) {
+        if (ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty()) {
             boolean changing = Optional.ofNullable(status.getTimeToLive())
                     .filter(timeToLive -> UNSETTLED.contains(timeToLive.status()))
                     .isPresent();
             return changing || isJoining(status) ? WHILE_WAITING : settings.refresh();
         }
-        boolean creating = Conditions.find(status.getConditions(), ConditionType.RECONCILING)
-                .filter(condition -> ConditionReason.CREATING.value().equals(condition.getReason()))
-                .isPresent();
-        return creating ? WHILE_CHANGING : WHILE_WAITING;
+        return ResourceStatus.hasReason(status, ConditionType.RECONCILING, ConditionReason.CREATING)
+                ? WHILE_CHANGING
+                : WHILE_WAITING;
     }
 
-    @SuppressWarnings("unchecked") // an informer is a cache of its type
     private static Stream<GlobalTable> globalTables(Table table, Context<Table> context) {
-        Cache<GlobalTable> all =
-                (Cache<GlobalTable>) context.eventSourceRetriever().getEventSourceFor(GlobalTable.class);
-        String namespace = table.getMetadata().getNamespace();
-        return all.list(global -> namespace.equals(global.getMetadata().getNamespace()));
+        return TenantObserver.cache(GlobalTable.class, context)
+                .list(table.getMetadata().getNamespace());
     }
 
     /** Whether replicas in other regions started joining recently. A region that takes longer may not exist yet. */
     private boolean isJoining(TableStatus status) {
         Instant lately = clock.instant().minus(JOINING_WITHIN);
-        return Conditions.find(status.getConditions(), ConditionType.REPLICAS_SYNCED)
+        return ResourceStatus.conditionOf(status, ConditionType.REPLICAS_SYNCED)
                 .filter(condition -> ConditionReason.UPDATING.value().equals(condition.getReason()))
                 .filter(condition ->
                         Instant.parse(condition.getLastTransitionTime()).isAfter(lately))
@@ -418,18 +389,5 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
                                 .equals(table.getSpec().getTableName()))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
-    }
-
-    private static Set<ResourceID> tablesOf(StoragePool pool, EventSourceContext<Table> context) {
-        ResourceID id = ResourceID.fromResource(pool);
-        return context.getPrimaryCache()
-                .list(table -> poolOf(table).equals(id))
-                .map(ResourceID::fromResource)
-                .collect(Collectors.toSet());
-    }
-
-    private static ResourceID poolOf(Table table) {
-        return new ResourceID(
-                TableObserver.poolOf(table).name(), TableObserver.poolOf(table).namespace());
     }
 }

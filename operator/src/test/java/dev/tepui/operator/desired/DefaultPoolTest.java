@@ -75,7 +75,7 @@ class DefaultPoolTest {
         assertThat(spec.getAutoscaling()).isEqualTo(new PoolAutoscaling(10, 10, true, null));
         assertThat(spec.getRegion()).isEqualTo("us-east-1");
         assertThat(spec.getStorage().whenScaled()).isEqualTo("Retain");
-        assertThat(own.getAutoscaling()).isEqualTo(new PoolAutoscaling(2, 3));
+        assertThat(own.getAutoscaling()).isEqualTo(new PoolAutoscaling(2, 3, null, null));
         assertThat(own.getStorage().growth()).isNull();
     }
 

@@ -2,7 +2,9 @@ package dev.tepui.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.naming.PodIds;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -20,8 +22,19 @@ class ImagePullSecretsTest {
             """;
 
     private static List<String> secretsOf(String pool) {
-        NodeDefaults defaults = new NodeDefaults("registry.example.org/node:1", List.of("mirror"), "");
-        return DesiredPool.of(Serialization.unmarshal(pool, StoragePool.class), defaults, DesiredTls.NONE, Map.of())
+        NodeDefaults defaults = new NodeDefaults(
+                "registry.example.org/node:1",
+                List.of("mirror"),
+                "",
+                "",
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
+        return DesiredPool.of(
+                        Serialization.unmarshal(pool, StoragePool.class),
+                        defaults,
+                        DesiredTls.NONE,
+                        Map.of(),
+                        List.of())
                 .statefulSets()
                 .getFirst()
                 .getSpec()

@@ -2,7 +2,9 @@ package dev.tepui.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.operator.naming.PodIds;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -14,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how specified and unspecified pod settings reach the member pods. */
 class PodSettingsTest {
-    private static final NodeDefaults DEFAULTS = new NodeDefaults("tepui/storage-node:1", List.of(), "");
+    private static final NodeDefaults DEFAULTS = new NodeDefaults(
+            "tepui/storage-node:1", List.of(), "", "", new PoolEgress(null, null, null), PodIds.OF_IMAGE);
 
     private static StoragePool pool(String more) {
         return Serialization.unmarshal("""
@@ -28,7 +31,7 @@ class PodSettingsTest {
 
     private static StatefulSet wanted(String more, StatefulSet... existing) {
         Map<String, StatefulSet> found = existing.length == 0 ? Map.of() : Map.of("default-a", existing[0]);
-        return DesiredPool.of(pool(more), DEFAULTS, DesiredTls.NONE, found)
+        return DesiredPool.of(pool(more), DEFAULTS, DesiredTls.NONE, found, List.of())
                 .statefulSets()
                 .getFirst();
     }

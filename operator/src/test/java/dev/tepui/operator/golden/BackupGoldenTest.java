@@ -15,6 +15,7 @@ import dev.tepui.operator.observe.ObservedBackup;
 import dev.tepui.operator.plan.backup.BackupDeletion;
 import dev.tepui.operator.plan.backup.BackupPlan;
 import dev.tepui.operator.status.BackupStatusOf;
+import dev.tepui.operator.status.Notice;
 import io.fabric8.kubernetes.api.model.Namespace;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +60,7 @@ class BackupGoldenTest {
         Map<String, Object> outputs = new TreeMap<>();
         outputs.put("plan", Map.of("plan", plan.getClass().getSimpleName()));
         outputs.put("status", status);
-        outputs.put("events", BackupStatusOf.notices(observed.backup(), status));
+        outputs.put("events", Notice.between(observed.backup().getStatus(), status));
         files.check(outputs);
     }
 
@@ -87,9 +88,9 @@ class BackupGoldenTest {
     private static ObservedBackup observed(GoldenFiles files) {
         Backup backup = files.input("backup", Backup.class);
         Optional<StoragePool> pool = files.optionalInput("pool", StoragePool.class);
-        Optional<PoolAccess> access =
-                pool.map(found -> new PoolAccess("default", "uid", List.of("default-a-0"), Ports.ADMIN, "secret"));
-        Optional<NodeResponse<BackupState>> inPool = pool.filter(Member::supportBackups)
+        Optional<PoolAccess> access = pool.map(
+                found -> new PoolAccess("default", "uid", List.of("default-a-0"), Ports.ADMIN, "secret", null));
+        Optional<NodeResponse<BackupState>> inPool = pool.filter(Member::haveSupportedVersion)
                 .map(knows -> ObservedBackup.find(
                         backup,
                         files.optionalInput("backups", BackupState[].class)

@@ -6,6 +6,7 @@ import dev.tepui.crd.v1alpha1.GlobalTableStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.DesiredRegions;
 import dev.tepui.operator.status.GlobalTableStatusOf;
+import dev.tepui.operator.status.Notice;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ class GlobalTableGoldenTest {
                 global, table, DesiredRegions.of(global.getSpec().getGlobalTableName(), all.stream()), NOW);
 
         Map<String, Object> outputs =
-                new TreeMap<>(Map.of("status", status, "events", GlobalTableStatusOf.notices(global, status)));
+                new TreeMap<>(Map.of("status", status, "events", Notice.between(global.getStatus(), status)));
         table.map(found -> CreateTableRequest.of(DesiredRegions.in(found, all.stream())))
                 .ifPresent(request -> outputs.put("regions", request.path("Replicas")));
         files.check(outputs);

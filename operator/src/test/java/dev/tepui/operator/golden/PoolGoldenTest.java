@@ -2,12 +2,14 @@ package dev.tepui.operator.golden;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
@@ -16,6 +18,7 @@ import dev.tepui.operator.observe.ObservedCredentials;
 import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.PoolLoad;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import dev.tepui.operator.status.AccessOutcome;
 import dev.tepui.operator.status.Notice;
@@ -49,7 +52,9 @@ class PoolGoldenTest {
             "tepui/storage-node:0.1.0",
             List.of(),
             "http://tepui-operator.tepui-system.svc:8080",
-            "https://tepui-operator.tepui-system.svc");
+            "https://tepui-operator.tepui-system.svc",
+            new PoolEgress(null, null, null),
+            PodIds.OF_IMAGE);
 
     /** The members' responses in a case. A host that is not listed does not respond. */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -76,7 +81,7 @@ class PoolGoldenTest {
         Optional<Members> members = files.optionalInput("members", Members.class);
         ObservedPool observed = observed(pool, existing, claims, pods, members);
         DesiredTls tls = files.optionalInput("tls", DesiredTls.class).orElse(DesiredTls.NONE);
-        DesiredPool desired = DesiredPool.of(pool, DEFAULTS, tls, existing);
+        DesiredPool desired = DesiredPool.of(pool, DEFAULTS, tls, existing, List.of());
         if (new ObservedCredentials(files.inputs("Table-", Table.class), Map.of()).hasFunctionSinks()) {
             desired = desired.withRuntimeApi(pool);
         }
@@ -122,9 +127,20 @@ class PoolGoldenTest {
                             status == null ? new NodeResponse.Unreachable<>("refused") : new NodeResponse.Ok<>(status));
                 }));
         Optional<PoolAccess> access =
-                members.map(reported -> new PoolAccess("default", null, hosts, Ports.ADMIN, "secret"));
+                members.map(reported -> new PoolAccess("default", null, hosts, Ports.ADMIN, "secret", null));
         boolean budget = members.map(Members::budgetExists).orElse(false);
-        ObservedPool polled = new ObservedPool(pool, existing, claims, budget, access, responses, List.of(), pods);
+        ObservedPool polled = new ObservedPool(
+                pool,
+                existing,
+                claims,
+                budget,
+                access,
+                responses,
+                List.of(),
+                pods,
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         List<PoolLoad> loads = pool.getSpec().getAutoscaling() == null ? List.of() : List.of(PoolLoad.of(polled, NOW));
         return polled.with(loads, ObservedGrowth.NONE);
     }

@@ -8,6 +8,7 @@ import dev.tepui.operator.desired.VerificationTable;
 import dev.tepui.operator.observe.ObservedSchedule;
 import dev.tepui.operator.plan.backup.SchedulePlan;
 import dev.tepui.operator.plan.backup.VerificationPlan;
+import dev.tepui.operator.status.Notice;
 import dev.tepui.operator.status.ScheduleStatusOf;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +51,7 @@ class ScheduleGoldenTest {
             status = ScheduleStatusOf.invalid(observed, invalid.getMessage(), NOW);
         }
         outputs.put("status", status);
-        outputs.put("events", ScheduleStatusOf.notices(schedule, status));
+        outputs.put("events", Notice.between(schedule.getStatus(), status));
         files.check(outputs);
     }
 

@@ -13,6 +13,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.desired.TableFromCreateTable;
+import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.Ports;
 import dev.tepui.operator.naming.Tenancy;
@@ -186,16 +187,14 @@ class TableGoldenTest {
 
     private static ObservedTable observed(GoldenFiles files, Table table) {
         Optional<StoragePool> pool = files.optionalInput("pool", StoragePool.class);
-        boolean formed = pool.filter(found -> found.getStatus() != null
-                        && Boolean.TRUE.equals(found.getStatus().getFormed()))
-                .isPresent();
-        Optional<NodeResponse<TableState>> inPool = formed
-                ? Optional.of(files.optionalInput("catalogue", ObjectNode.class)
-                        .map(TableGoldenTest::answer)
-                        .orElseGet(NodeResponse.NotFound::new))
-                : Optional.empty();
-        Optional<PoolAccess> access =
-                pool.map(found -> new PoolAccess("default", "uid", List.of("default-a-0"), Ports.ADMIN, "secret"));
+        Optional<NodeResponse<TableState>> inPool =
+                pool.filter(Member::haveSupportedVersion).isPresent()
+                        ? Optional.of(files.optionalInput("catalogue", ObjectNode.class)
+                                .map(TableGoldenTest::answer)
+                                .orElseGet(NodeResponse.NotFound::new))
+                        : Optional.empty();
+        Optional<PoolAccess> access = pool.map(
+                found -> new PoolAccess("default", "uid", List.of("default-a-0"), Ports.ADMIN, "secret", null));
         List<String> zones =
                 files.optionalInput("zones", String[].class).map(List::of).orElse(List.of());
         Optional<String> owner = inPool.filter(NodeResponse.Ok.class::isInstance)

@@ -2,11 +2,13 @@ package dev.tepui.operator.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Annotations;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -59,7 +61,13 @@ class UpgradeTest {
 
     /** The desired StatefulSet of a pool whose members run with the first version's template. */
     private static StatefulSet statefulSet(StoragePool pool, String image) {
-        NodeDefaults defaults = new NodeDefaults(image, List.of(), "http://tepui-operator.tepui-system.svc");
+        NodeDefaults defaults = new NodeDefaults(
+                image,
+                List.of(),
+                "http://tepui-operator.tepui-system.svc",
+                "",
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
         StatefulSet running = new StatefulSetBuilder()
                 .withNewMetadata()
                 .withName("default-a")
@@ -68,7 +76,7 @@ class UpgradeTest {
                 .withTemplate(GoldenFiles.read(FIRST, PodTemplateSpec.class))
                 .endSpec()
                 .build();
-        return DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of("default-a", running))
+        return DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of("default-a", running), List.of())
                 .statefulSets()
                 .getFirst();
     }

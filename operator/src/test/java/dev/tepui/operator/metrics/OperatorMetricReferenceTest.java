@@ -72,7 +72,7 @@ class OperatorMetricReferenceTest {
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(pool));
         BackupMetrics.register(registry, Stream::empty);
         BackupMetrics.registerSchedules(registry, Stream::empty, Clock.systemUTC());
-        BuildMetrics.register(registry, "0.1.0");
+        ResourceMetrics.registerBuildInfo(registry, "0.1.0");
         new NodeCallMetrics(registry).called("GET", "status", new NodeResponse.Ok<>(1), Duration.ZERO);
         new ApiCallMetrics(registry)
                 .afterConnectionFailure(

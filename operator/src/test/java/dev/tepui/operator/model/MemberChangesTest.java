@@ -280,17 +280,6 @@ class MemberChangesTest {
     }
 
     @Test
-    void shouldWaitForTheUpgradeOfAllMembers() {
-        cluster.members.poolVersion = 13;
-        cluster.start("abc", 1, null).setZones("abx");
-
-        cluster.run(10);
-
-        assertThat(cluster.activity()).contains("upgraded");
-        assertThat(cluster.workloads.sets).hasSize(3);
-    }
-
-    @Test
     void shouldRevertTheChangeOfASingleMemberAfterAnyStep() {
         for (int ticks = 1; ticks < 40; ticks += 2) {
             ModelCluster single = new ModelCluster(ticks).start("a", 1, ModelVolumes.DEFAULT_CLASS);

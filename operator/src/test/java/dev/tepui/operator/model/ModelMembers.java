@@ -7,6 +7,7 @@ import dev.tepui.admin.PoolMembers;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import java.util.stream.IntStream;
  * member on a certain volume: with another volume it has lost its replica, and only a quorum can add it again.
  */
 final class ModelMembers {
+    static final int NEWEST_VERSION = 16;
+
     /** For each cell, the volume of each voter's host. */
     final List<SortedMap<String, String>> groups = new ArrayList<>();
 
@@ -53,7 +56,12 @@ final class ModelMembers {
     /** The CPU limit that admission adds to each pod, and that the spec does not show. */
     double injectedCpus = Double.POSITIVE_INFINITY;
 
-    int poolVersion = 14;
+    int poolVersion = NEWEST_VERSION;
+    /** The newest pool version of each image that is not of this release. The first release reports none. */
+    final Map<String, Integer> releases = new HashMap<>();
+    /** False while the members replay their logs. */
+    boolean mayRaiseVersion = true;
+
     private final ModelCluster cluster;
     private final ModelWorkloads workloads;
     private final Set<String> formedVolumes = new HashSet<>();
@@ -143,11 +151,22 @@ final class ModelMembers {
         if (former != null && groupsLeft() == 0 && hasQuorum(0)) {
             former = null;
         }
+        if (mayRaiseVersion && !groups.isEmpty() && hasQuorum(0)) {
+            poolVersion = Math.max(
+                    poolVersion,
+                    running.stream().mapToInt(this::releaseOf).min().orElseThrow());
+        }
         Set<String> ready = new HashSet<>();
         IntStream.range(0, groups.size()).filter(this::hasQuorum).forEach(group -> ready.addAll(upVoters(group)));
         for (ModelPod pod : workloads.pods.values()) {
-            pod.isReady = ready.contains(pod.name + ModelCluster.DOMAIN) && (pod.isReady || cluster.happens(60));
+            boolean serves = poolVersion >= Member.OLDEST_SUPPORTED_VERSION || releaseOf(pod) < NEWEST_VERSION;
+            pod.isReady =
+                    serves && ready.contains(pod.name + ModelCluster.DOMAIN) && (pod.isReady || cluster.happens(60));
         }
+    }
+
+    private int releaseOf(ModelPod pod) {
+        return releases.getOrDefault(pod.image, NEWEST_VERSION);
     }
 
     /** Adds one voter, or removes one that the quorum does not need. */
@@ -188,7 +207,9 @@ final class ModelMembers {
                 isFormed ? poolId : null,
                 pod.isReady,
                 "1",
-                new NodeStatus.PoolVersion(poolVersion, poolVersion, null),
+                releaseOf(pod) == 1
+                        ? null
+                        : new NodeStatus.PoolVersion(Math.min(poolVersion, releaseOf(pod)), releaseOf(pod), null),
                 disk(pod),
                 null,
                 null,

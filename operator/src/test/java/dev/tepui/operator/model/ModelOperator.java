@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.PoolStorageStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
@@ -14,6 +15,7 @@ import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.naming.PoolNames;
 import dev.tepui.operator.naming.PoolShape;
 import dev.tepui.operator.nodeclient.NodeResponse;
@@ -65,8 +67,13 @@ import java.util.TreeMap;
  */
 final class ModelOperator {
     static final int LAG_MAX_TICKS = 2;
-    private static final NodeDefaults DEFAULTS =
-            new NodeDefaults("image", List.of(), "http://operator", "https://operator");
+    private static final NodeDefaults DEFAULTS = new NodeDefaults(
+            "image",
+            List.of(),
+            "http://operator",
+            "https://operator",
+            new PoolEgress(null, null, null),
+            PodIds.OF_IMAGE);
     private static final PoolNames NAMES = new PoolNames(ModelCluster.NAMESPACE, "default");
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -301,7 +308,7 @@ final class ModelOperator {
                                         set.getStatus().getReplicas(), 0))
                                 .sum()));
         return desiredByInput.computeIfAbsent(input, absent -> {
-            DesiredPool all = DesiredPool.of(pool, DEFAULTS, DesiredTls.NONE, cachedSets);
+            DesiredPool all = DesiredPool.of(pool, DEFAULTS, DesiredTls.NONE, cachedSets, List.of());
             all.statefulSets().forEach(ModelOperator::shortenPods);
             return all;
         });
@@ -318,6 +325,7 @@ final class ModelOperator {
                         .endPodAntiAffinity()
                         .endAffinity()
                         .addNewContainer()
+                        .withImage(full.getContainers().getFirst().getImage())
                         .withResources(full.getContainers().getFirst().getResources())
                         .endContainer()
                         .build());

@@ -3,6 +3,7 @@ package dev.tepui.operator.model;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.operator.observe.MemberPod;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A pod in {@link ModelWorkloads}. Each zone has one node. */
@@ -10,6 +11,7 @@ final class ModelPod {
     final String name;
     final String zone;
     final String revision;
+    final String image;
 
     /** The UID of its StatefulSet; null while it is orphaned. */
     String owner;
@@ -32,10 +34,11 @@ final class ModelPod {
 
     boolean isReady;
 
-    ModelPod(String name, String zone, String revision) {
+    ModelPod(String name, String zone, String revision, String image) {
         this.name = name;
         this.zone = zone;
         this.revision = revision;
+        this.image = image;
     }
 
     String claim() {
@@ -61,6 +64,7 @@ final class ModelPod {
                 Optional.ofNullable(unschedulable).map(reason -> name + " cannot be scheduled: " + reason + "."),
                 volume == null ? null : "node-" + zone,
                 adoptedAt,
-                deletedAt == null ? null : deletedAt.plusSeconds(60));
+                deletedAt == null ? null : deletedAt.plusSeconds(60),
+                List.of(image));
     }
 }

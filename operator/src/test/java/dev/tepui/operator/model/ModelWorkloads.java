@@ -44,6 +44,7 @@ final class ModelWorkloads {
 
     private final ModelCluster cluster;
     private final ModelVolumes volumes;
+    private final Map<String, String> imagesByRevision = new TreeMap<>();
     private int versions;
 
     ModelWorkloads(ModelCluster cluster, ModelVolumes volumes) {
@@ -67,6 +68,14 @@ final class ModelWorkloads {
                         .equals(wanted.getMetadata().getAnnotations())) {
             return true;
         }
+        imagesByRevision.putIfAbsent(
+                Annotations.templateFingerprint(wanted),
+                wanted.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getImage());
         StatefulSet next = new StatefulSet();
         next.setMetadata(found == null ? wanted.getMetadata() : found.getMetadata());
         next.setSpec(wanted.getSpec());
@@ -216,7 +225,7 @@ final class ModelWorkloads {
         }
         if (pod == null && !volumes.claims.get("data-" + name).isMarkedForDeletion()) {
             String zone = set.getSpec().getTemplate().getSpec().getNodeName();
-            pods.put(name, new ModelPod(name, zone, revision));
+            pods.put(name, new ModelPod(name, zone, revision, imagesByRevision.get(revision)));
             adopt(pods.get(name), set);
         }
     }

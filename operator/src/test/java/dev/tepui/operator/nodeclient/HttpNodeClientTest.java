@@ -473,7 +473,7 @@ class HttpNodeClientTest {
     }
 
     private PoolAccess pool(String... hosts) {
-        return new PoolAccess("default", "pool-uid", List.of(hosts), member.port(), "secret");
+        return new PoolAccess("default", "pool-uid", List.of(hosts), member.port(), "secret", null);
     }
 
     private static String golden(String file) throws IOException {

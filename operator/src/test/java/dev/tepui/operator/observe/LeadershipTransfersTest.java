@@ -56,7 +56,10 @@ class LeadershipTransfersTest {
                 Optional.empty(),
                 Map.of("a", new NodeResponse.Ok<>(member)),
                 List.of(),
-                Map.of()));
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE));
     }
 
     @Test

@@ -38,7 +38,18 @@ class PoolLoadTest {
         StoragePool pool = new StoragePool();
         pool.setSpec(new StoragePoolSpec());
         return PoolLoad.of(
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of()),
+                new ObservedPool(
+                        pool,
+                        Map.of(),
+                        Map.of(),
+                        true,
+                        Optional.empty(),
+                        members,
+                        List.of(),
+                        Map.of(),
+                        PoolVolumes.NONE,
+                        List.of(),
+                        ObservedGrowth.NONE),
                 Instant.EPOCH);
     }
 
@@ -74,7 +85,10 @@ class PoolLoadTest {
                 Optional.empty(),
                 Map.of("a", new NodeResponse.Ok<>(status)),
                 List.of(),
-                Map.of());
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         return PoolLoad.of(observed, Instant.EPOCH).shares();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.crd.v1alpha1.PoolAccelerator;
 import dev.tepui.crd.v1alpha1.PoolAcceleratorStatus;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
@@ -11,7 +12,10 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.naming.PodIds;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -35,14 +39,15 @@ class AcceleratorStatusOfTest {
                 .build());
         pool.setSpec(new StoragePoolSpec());
         pool.getSpec().setZones(List.of(new PoolZone("a", null)));
-        pool.getSpec().setAccelerator(new PoolAccelerator(null));
+        pool.getSpec().setAccelerator(new PoolAccelerator(null, null));
         return pool;
     }
 
     /** @param updateRevision differs from {@code old} while pods restart */
     private static StatefulSet members(StoragePool pool, String updateRevision) {
-        NodeDefaults defaults = new NodeDefaults("image", List.of(), "http://operator");
-        return new StatefulSetBuilder(DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of())
+        NodeDefaults defaults = new NodeDefaults(
+                "image", List.of(), "http://operator", "", new PoolEgress(null, null, null), PodIds.OF_IMAGE);
+        return new StatefulSetBuilder(DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of(), List.of())
                         .statefulSets()
                         .getFirst())
                 .withNewStatus()
@@ -55,7 +60,18 @@ class AcceleratorStatusOfTest {
     private PoolAcceleratorStatus statusWith(StatefulSet... members) {
         Map<String, StatefulSet> found = members.length == 0 ? Map.of() : Map.of("default-a", members[0]);
         return AcceleratorStatusOf.compute(
-                new ObservedPool(pool, found, Map.of(), false, Optional.empty(), Map.of(), List.of(), Map.of()),
+                new ObservedPool(
+                        pool,
+                        found,
+                        Map.of(),
+                        false,
+                        Optional.empty(),
+                        Map.of(),
+                        List.of(),
+                        Map.of(),
+                        PoolVolumes.NONE,
+                        List.of(),
+                        ObservedGrowth.NONE),
                 DesiredTls.NONE);
     }
 
@@ -86,7 +102,7 @@ class AcceleratorStatusOfTest {
     void shouldRemoveTheEndpointWhenDaxIsDisabled() {
         pool.setStatus(new StoragePoolStatus());
         pool.getStatus().setAccelerator(SERVED);
-        pool.getSpec().setAccelerator(new PoolAccelerator(false));
+        pool.getSpec().setAccelerator(new PoolAccelerator(false, null));
 
         assertThat(statusWith(members(pool, "old"))).isNull();
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Polls a pool of two cells every 30 seconds, starting at midnight, and counts the changes of its status. */
 class AutoscalingStatusOfTest {
     private final List<PoolLoad> loads = new ArrayList<>();
-    private PoolAutoscaling bounds = new PoolAutoscaling(1, 8);
+    private PoolAutoscaling bounds = new PoolAutoscaling(1, 8, null, null);
     private Instant now = Instant.parse("2026-11-23T00:00:00.123Z");
     private boolean volumesGrow;
     private boolean moving;
@@ -103,7 +103,7 @@ class AutoscalingStatusOfTest {
 
     @Test
     void shouldOmitThresholdsThatDoNotApply() {
-        bounds = new PoolAutoscaling(2, 8);
+        bounds = new PoolAutoscaling(2, 8, null, null);
         volumesGrow = true;
         runFor(10, () -> 0.1);
 
@@ -114,7 +114,7 @@ class AutoscalingStatusOfTest {
 
     @Test
     void shouldExplainWhyABusyPoolDoesNotScaleOut() {
-        bounds = new PoolAutoscaling(1, 2);
+        bounds = new PoolAutoscaling(1, 2, null, null);
         moving = true;
         runFor(1, () -> 0.9);
         assertThat(status.message()).contains("until the replication groups have moved");

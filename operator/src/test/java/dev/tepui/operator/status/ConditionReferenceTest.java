@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.testing.GoldenFile;
@@ -171,14 +172,10 @@ class ConditionReferenceTest {
     }
 
     private static Optional<Notice> notice(String type, String reason) {
-        return Notice.between(
-                        List.of(),
-                        List.of(new ConditionBuilder()
-                                .withType(type)
-                                .withReason(reason)
-                                .build()))
-                .stream()
-                .findFirst();
+        TableStatus status = new TableStatus();
+        status.setConditions(
+                List.of(new ConditionBuilder().withType(type).withReason(reason).build()));
+        return Notice.between(null, status).stream().findFirst();
     }
 
     private Stream<Usage> usages(String reason) {

@@ -10,7 +10,9 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
@@ -101,9 +103,21 @@ class HighAvailabilityFactTest {
                                 Optional.empty(),
                                 "node-" + nodes.charAt(i),
                                 null,
-                                null));
+                                null,
+                                List.of()));
             }
         }
-        return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods);
+        return new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                true,
+                Optional.empty(),
+                members,
+                List.of(),
+                pods,
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
     }
 }

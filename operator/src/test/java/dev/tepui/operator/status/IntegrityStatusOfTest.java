@@ -21,7 +21,9 @@ import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.pool.RequestedPass;
 import dev.tepui.operator.table.PoolUpdateFilter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -331,9 +333,21 @@ class IntegrityStatusOfTest {
                             : new NodeResponse.Ok<>(report(member, host)));
             pods.put(
                     Member.podOf(host),
-                    new MemberPod("1", true, false, false, false, false, Optional.empty(), null, null, null));
+                    new MemberPod(
+                            "1", true, false, false, false, false, Optional.empty(), null, null, null, List.of()));
         }
-        return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods);
+        return new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                true,
+                Optional.empty(),
+                members,
+                List.of(),
+                pods,
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
     }
 
     private NodeStatus report(int member, String host) {
@@ -351,6 +365,7 @@ class IntegrityStatusOfTest {
                         .map(group -> Map.of("group", group, "role", "LEADER"))
                         .toList());
         if (!earlierRelease.contains(member)) {
+            report.put("poolVersion", new NodeStatus.PoolVersion(16, 16, null));
             List<Comparison> compared = led.stream()
                     .map(comparisons::apply)
                     .filter(Objects::nonNull)

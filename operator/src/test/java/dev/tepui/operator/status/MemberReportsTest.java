@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolArchiveStatus;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.PoolObjectStore;
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -13,8 +14,11 @@ import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
 import dev.tepui.operator.naming.Member;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -80,13 +84,32 @@ class MemberReportsTest {
     }
 
     private List<Condition> reconcileWith(Map<String, NodeResponse<NodeStatus>> members) {
-        ObservedPool observed =
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of());
+        ObservedPool observed = new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                true,
+                Optional.empty(),
+                members,
+                List.of(),
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         DesiredTls tls = JSON.unmarshal(
                 "{\"mounted\": true, \"encrypted\": true, \"missing\": [], \"troubles\": []}", DesiredTls.class);
-        NodeDefaults defaults = new NodeDefaults("image", List.of(), "http://operator", "https://operator");
+        NodeDefaults defaults = new NodeDefaults(
+                "image",
+                List.of(),
+                "http://operator",
+                "https://operator",
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
         PoolPlan plan = PoolPlan.of(
-                observed, DesiredPool.of(pool, defaults, tls, Map.of()), Instant.EPOCH, Duration.ofMinutes(10));
+                observed,
+                DesiredPool.of(pool, defaults, tls, Map.of(), List.of()),
+                Instant.EPOCH,
+                Duration.ofMinutes(10));
         PoolOutcome outcome = new PoolOutcome(
                 Optional.empty(),
                 List.of(),
@@ -205,7 +228,7 @@ class MemberReportsTest {
     private long rpoOfNewTable(Integer intervalSeconds) {
         pool.getSpec()
                 .setObjectStore(new PoolObjectStore(
-                        null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds));
+                        null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds, null, null));
         return archiveAfter("{'seconds': 3, 'unprotectedTables': []}").rpoSeconds();
     }
 

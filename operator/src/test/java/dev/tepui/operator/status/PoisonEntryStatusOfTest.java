@@ -11,7 +11,9 @@ import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.pool.PoisonEntry;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -134,7 +136,18 @@ class PoisonEntryStatusOfTest {
     }
 
     private ObservedPool observed() {
-        return new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), Map.of());
+        return new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                true,
+                Optional.empty(),
+                members,
+                List.of(),
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
     }
 
     private PoolPlan plan() {

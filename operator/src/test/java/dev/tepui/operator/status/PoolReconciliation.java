@@ -1,9 +1,11 @@
 package dev.tepui.operator.status;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.plan.pool.PoolPlan;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -19,8 +21,15 @@ record PoolReconciliation(ObservedPool observed, Instant now) {
             new KubernetesSerialization().unmarshal("{\"missing\": [], \"troubles\": []}", DesiredTls.class);
 
     PoolPlan plan() {
-        NodeDefaults defaults = new NodeDefaults("image", List.of(), "http://operator", "https://operator");
-        return PoolPlan.of(observed, DesiredPool.of(observed.pool(), defaults, TLS, Map.of()), now, Duration.ZERO);
+        NodeDefaults defaults = new NodeDefaults(
+                "image",
+                List.of(),
+                "http://operator",
+                "https://operator",
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
+        return PoolPlan.of(
+                observed, DesiredPool.of(observed.pool(), defaults, TLS, Map.of(), List.of()), now, Duration.ZERO);
     }
 
     StoragePoolStatus status() {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
@@ -33,7 +35,10 @@ class RecoveryFactsTest {
                 Optional.empty(),
                 Map.of("a", response),
                 List.of(),
-                Map.of());
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         return Conditions.merge(before, RecoveryFacts.of(observed, before), 1L, Instant.EPOCH);
     }
 

@@ -50,9 +50,9 @@ class RecoveryWindowTest {
         TableStatus status = new TableStatus();
         status.setRestoreInPlace(new RestoreInPlaceStatus(null, 100, null, switched.toString(), "id"));
 
-        assertThat(RecoveryWindowChange.isLikely(status, Optional.empty(), switched.plusSeconds(60)))
+        assertThat(RecoveryStatusOf.isWindowChangeLikely(status, Optional.empty(), switched.plusSeconds(60)))
                 .isTrue();
-        assertThat(RecoveryWindowChange.isLikely(status, Optional.empty(), switched.plusSeconds(600)))
+        assertThat(RecoveryStatusOf.isWindowChangeLikely(status, Optional.empty(), switched.plusSeconds(600)))
                 .isFalse();
     }
 }

@@ -52,7 +52,7 @@ class RestoreStatusOfTest {
                 table,
                 TableObserver.poolOf(table),
                 Optional.empty(),
-                Optional.of(new PoolAccess("default", "uid", List.of("default-a-0"), 1, "secret")),
+                Optional.of(new PoolAccess("default", "uid", List.of("default-a-0"), 1, "secret", null)),
                 Optional.of(inPool),
                 ConflictingTables.of(table, List.of(), Optional.of("uid"), false),
                 false,

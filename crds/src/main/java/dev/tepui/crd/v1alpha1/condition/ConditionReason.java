@@ -19,7 +19,7 @@ public enum ConditionReason {
     POOL_NOT_FOUND("PoolNotFound"),
     /** The pool is in another namespace, and has not admitted this one. */
     POOL_NOT_SHARED("PoolNotShared"),
-    /** The pool is starting, is not ready, or must be upgraded for a feature in the spec. */
+    /** The pool is starting, is not ready, or runs a release that the operator does not support. */
     POOL_NOT_READY("PoolNotReady"),
     /** The pool has no quorum, or the operator cannot reach it. In the second case, clients may still be served. */
     POOL_UNREACHABLE("PoolUnreachable"),
@@ -70,6 +70,10 @@ public enum ConditionReason {
     FORMING("Forming"),
     /** All members are ready, and all replication groups have a leader. */
     SERVING("Serving"),
+    /** Members run a release before the previous one. The operator manages no tables until the pool is upgraded. */
+    UNSUPPORTED_RELEASE("UnsupportedRelease"),
+    /** All members restart together to upgrade from an unsupported release. The pool serves no requests meanwhile. */
+    RESTARTING_TOGETHER("RestartingTogether"),
     /** The pool is adding or removing members, or rebalancing replication groups between them. */
     SCALING("Scaling"),
     /** Autoscaling is active and has not changed the number of cells yet. */
@@ -82,7 +86,7 @@ public enum ConditionReason {
      * A manifest applies {@code spec.cells}, or a user has scaled a self-managed pool, so autoscaling cannot change it.
      */
     CELLS_APPLIED("CellsApplied"),
-    /** The members do not report their load, because they have just started or run an older release. */
+    /** The members do not report their load, because they have just started. */
     LOAD_UNKNOWN("LoadUnknown"),
     /** The pool's volumes are being expanded. */
     EXPANDING_VOLUMES("ExpandingVolumes"),

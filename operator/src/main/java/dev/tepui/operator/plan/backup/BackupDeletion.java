@@ -97,7 +97,7 @@ public sealed interface BackupDeletion {
     private static Wait unreachable(ObservedBackup observed) {
         return new Wait(
                 ConditionReason.POOL_UNREACHABLE,
-                TablePlan.unreachable(observed.poolNames()).message()
+                TablePlan.unavailable(observed.poolNames(), observed.pool().orElseThrow())
                         + " The backup is deleted when a member responds. To delete only the resource and keep the"
                         + " backup, annotate the resource with tepui.dev/deletion-policy: retain.");
     }

@@ -45,14 +45,9 @@ public sealed interface BackupPlan {
             return new Wait(ConditionReason.POOL_NOT_FOUND, "There is no StoragePool " + pool + " in this namespace.");
         }
         if (observed.inPool().isEmpty()) {
-            boolean formed = observed.pool().filter(Member::areBootstrapped).isPresent();
             return new Wait(
                     ConditionReason.POOL_NOT_READY,
-                    formed
-                            ? "The pool " + pool
-                                    + " cannot create backups until all of its members run a release that supports"
-                                    + " them."
-                            : "The pool " + pool + " is starting.");
+                    TablePlan.unavailable(observed.poolNames(), observed.pool().get()));
         }
         return switch (observed.inPool().get()) {
             case NodeResponse.Ok<BackupState> ok -> new Keep(ok.value());

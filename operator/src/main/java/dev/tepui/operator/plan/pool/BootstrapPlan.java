@@ -107,7 +107,7 @@ public sealed interface BootstrapPlan {
         return empty ? new DataLost() : new Formed(poolId);
     }
 
-    /** A member lists the replicas on its volume even while it starts. An earlier release lists none. */
+    /** A member lists the replicas on its volume even while it starts. An unsupported release may list none. */
     private static boolean isEmpty(NodeStatus node) {
         return !node.formed()
                 || node.quorum() != null && node.quorum().replicas().isEmpty();
@@ -150,7 +150,7 @@ public sealed interface BootstrapPlan {
         return settled ? new Form(uid, List.copyOf(observed.members().keySet())) : new Settle(uid);
     }
 
-    /** Members read the member list at startup. A member that does not report it runs an earlier version. */
+    /** Members read the member list at startup. A member that does not report it runs an unsupported release. */
     private static boolean hasOutdatedMemberList(NodeResponse<NodeStatus> response, StoragePool pool) {
         return response instanceof NodeResponse.Ok<NodeStatus> ok
                 && ok.value().placement() != null
@@ -193,12 +193,9 @@ public sealed interface BootstrapPlan {
     }
 
     private static SortedSet<String> formedIds(ObservedPool observed) {
-        SortedSet<String> ids = new TreeSet<>();
-        for (NodeResponse<NodeStatus> response : observed.members().values()) {
-            if (response instanceof NodeResponse.Ok<NodeStatus> ok && ok.value().formed()) {
-                ids.add(String.valueOf(ok.value().poolId()));
-            }
-        }
-        return ids;
+        return observed.statuses().stream()
+                .filter(NodeStatus::formed)
+                .map(node -> String.valueOf(node.poolId()))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

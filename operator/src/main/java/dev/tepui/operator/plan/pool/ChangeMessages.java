@@ -11,7 +11,6 @@ record ChangeMessages(ChangeContext change) {
     static final String REQUESTING_MOVE = "Requesting the move of the replication groups.";
     static final String FINISHING = "Finishing the change.";
     static final String AWAITING_MEMBER = "Waiting for a member to be ready.";
-    static final String AFTER_UPGRADE = "Zones and members can change when all members of the pool have been upgraded.";
     static final String AFTER_SCALING = "The members change after the pool has finished scaling.";
     static final String VOLUMES_AFTER_RESTART = "The volumes are replaced after the rolling restart.";
     static final String TEMPLATES_AFTER_RESTART = "The volume claim templates are updated after the rolling restart.";

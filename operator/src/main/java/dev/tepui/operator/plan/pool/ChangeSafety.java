@@ -17,10 +17,8 @@ import java.util.stream.Collectors;
 record ChangeSafety(ObservedPool observed) {
     /** Empty unless the catalogue's leader is ready, because any other member may report an outdated placement. */
     Optional<NodeStatus.Placement> currentPlacement() {
-        List<NodeStatus> ready =
-                observed.statuses().stream().filter(NodeStatus::ready).toList();
         return observed.placement()
-                .filter(any -> ObservedPool.groupsLedBy(ready).contains(NodeStatus.CATALOGUE_GROUP));
+                .filter(any -> observed.statuses().stream().anyMatch(node -> node.ready() && node.leadsCatalogue()));
     }
 
     /** Whether a member serves clients, and is not about to stop or to lose its volume. */
@@ -110,8 +108,7 @@ record ChangeSafety(ObservedPool observed) {
     private boolean awaitsMoreCopies(PoolShape shape) {
         boolean hasOneZone = shape.zones().size() == 1;
         boolean moves = observed.placement().map(NodeStatus.Placement::change).isPresent();
-        return Member.supportChanges(observed.pool())
-                && shape.members().stream().allMatch(this::isHealthy)
+        return shape.members().stream().allMatch(this::isHealthy)
                 && (hasOneZone && observed.pool().getSpec().getZones().size() > 1
                         || moves && (hasOneZone || shape.nextZones().size() == 1));
     }

@@ -1,6 +1,7 @@
 package dev.tepui.operator.plan.pool;
 
 import dev.tepui.crd.v1alpha1.PoolAutoscaling;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.desired.SpecField;
@@ -206,11 +207,9 @@ public record DesiredCells(int cells, String reason) {
     }
 
     private static boolean isAutoscalingActive(StoragePool pool) {
-        return pool.getStatus() != null
-                && pool.getStatus().getConditions() != null
-                && pool.getStatus().getConditions().stream()
-                        .anyMatch(condition -> ConditionType.AUTOSCALING.value().equals(condition.getType())
-                                && !"False".equals(condition.getStatus()));
+        return ResourceStatus.conditionOf(pool.getStatus(), ConditionType.AUTOSCALING)
+                .filter(condition -> !"False".equals(condition.getStatus()))
+                .isPresent();
     }
 
     /** If clients are already throttled, the other signals determine the size without waiting for their timers. */

@@ -166,9 +166,6 @@ final class MemberChangePlanner {
     }
 
     private MemberChangePlan tryStart(PoolShape changing) {
-        if (!Member.supportChanges(pool)) {
-            return await(Phase.Pending, ChangeMessages.AFTER_UPGRADE);
-        }
         if (!scaling.isAtRest(pool) || scaling.cells() != shape.cells()) {
             return postpone(ChangeMessages.AFTER_SCALING);
         }
@@ -304,7 +301,7 @@ final class MemberChangePlanner {
      * @param groupsLeft null unless groups are moving
      */
     private MemberChangePlan transition(PoolShape to, Phase phase, Next next, Integer groupsLeft) {
-        requireLegal(to, phase, next.step());
+        requireLegal(shape, to, phase, next.step());
         // The time stays unless the change has advanced. Waiting for something else is no progress.
         String progressTime = PoolShape.recorded(pool)
                 .filter(before -> phase == before.phase()
@@ -327,15 +324,15 @@ final class MemberChangePlanner {
         return new MemberChangePlan(status, next.step());
     }
 
-    private void requireLegal(PoolShape to, Phase phase, Step step) {
-        int fromLists = shape.isChanging() ? 2 : 1;
+    static void requireLegal(PoolShape from, PoolShape to, Phase phase, Step step) {
+        int fromLists = from.isChanging() ? 2 : 1;
         int toLists = to.isChanging() ? 2 : 1;
         boolean isListed = TRANSITIONS.stream()
                 .filter(row -> row.fromLists() == fromLists && row.phase() == phase && row.toLists() == toLists)
                 .anyMatch(row -> step instanceof Wait || row.steps().contains(step.getClass()));
-        if (!isListed && !(step instanceof Wait && to.equals(shape))) {
+        if (!isListed && !(step instanceof Wait && to.equals(from))) {
             throw new IllegalStateException("illegal transition of a change of members from=%s to=%s phase=%s step=%s"
-                    .formatted(shape, to, phase, step.getClass().getSimpleName()));
+                    .formatted(from, to, phase, step.getClass().getSimpleName()));
         }
     }
 }

@@ -42,9 +42,10 @@ import java.util.stream.Collectors;
  * @param tls the pool's certificates
  * @param problems the reasons why the pods could not run as specified; if there are any, the pods are left unchanged
  * @param heldBack the StatefulSets with pods that wait for their turn in a rolling restart
+ * @param jointRestart the upgrade from an unsupported release
  * @param nextWindow the start of the next maintenance window; empty if one is open or none will ever open
  * @param sweepSettings the TTL sweep settings to send to the pool; empty if it already has them
- * @param quotas the quotas to send to the pool; empty if it already has them or does not support quotas yet
+ * @param quotas the quotas to send to the pool; empty if it already has them
  * @param formation whether to bootstrap the pool
  * @param volumes the target size of the volumes
  * @param repair the plan for lost volumes
@@ -65,6 +66,7 @@ public record PoolPlan(
         DesiredTls tls,
         List<String> problems,
         List<String> heldBack,
+        JointRestart jointRestart,
         Optional<Instant> nextWindow,
         Optional<SweepSettings> sweepSettings,
         Optional<Quotas> quotas,
@@ -89,21 +91,24 @@ public record PoolPlan(
         boolean open =
                 MaintenanceWindows.isOpen(windows, now) || !outages.stopped().isEmpty();
         BootstrapPlan formation = BootstrapPlan.decide(observed);
-        CellScalingPlan scaling = CellScalingPlan.decide(observed, formation, open);
+        JointRestart joint = JointRestart.decide(observed, desired.statefulSets(), open);
+        boolean isSupported = joint == JointRestart.UNNECESSARY;
+        // An unsupported pool keeps its members, volumes and settings, like one whose members have not started.
+        BootstrapPlan usable = isSupported ? formation : new BootstrapPlan.Waiting();
+        CellScalingPlan scaling = CellScalingPlan.decide(observed, usable, open);
         MemberStates members = MemberStates.of(observed, formation, scaling, outages);
         VolumeSizePlan volumes = VolumeSizePlan.decide(observed);
-        MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size(), now).decide(formation);
+        MemberChangePlan change = new MemberChangePlanner(observed, scaling, volumes.size(), now).decide(usable);
         ChangeSafety safety = new ChangeSafety(observed);
-        // A member that is about to receive replicas must not restart outside a rollout.
-        boolean moves = change.step() instanceof MemberChangePlan.Move;
-        Set<String> unused = safety.unusedZones();
-        Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
-                .collect(Collectors.partitioningBy(
-                        set -> !unused.contains(set.getMetadata().getName())));
+        boolean releasesAll =
+                joint == JointRestart.IN_PROGRESS && JointRestart.mayRelease(observed, desired.statefulSets());
         boolean mayRestart =
                 open && safety.allowsRestarts(change) || !outages.stopped().isEmpty();
-        Rollout rollout = Rollout.of(byUse.get(true), observed.statefulSets(), mayRestart, members)
-                .andUnused(byUse.get(false), !moves);
+        // A member that is about to receive replicas must not restart outside a rollout.
+        boolean moves = change.step() instanceof MemberChangePlan.Move;
+        Rollout rollout = isSupported
+                ? rollout(observed, desired, members, mayRestart, moves)
+                : Rollout.together(desired.statefulSets(), observed.statefulSets(), releasesAll);
         List<HasMetadata> apply = new ArrayList<>(desired.shared());
         desired.disruptionBudget()
                 .map(budget -> safety.absentMembers().isEmpty()
@@ -112,14 +117,12 @@ public record PoolPlan(
                 .map(budget -> EvictionGuard.allowed(budget, observed.pods(), members))
                 .ifPresent(apply::add);
         apply.addAll(rollout.statefulSets());
-        StandIn.of(
-                        observed.pool(),
-                        desired.statefulSets(),
-                        observed.statefulSets(),
-                        !moves && safety.mayUpdateStandIn())
+        boolean updatesStandIn = isSupported ? !moves && safety.mayUpdateStandIn() : releasesAll;
+        StandIn.of(observed.pool(), desired.statefulSets(), observed.statefulSets(), updatesStandIn)
                 .ifPresent(apply::add);
         boolean superfluousBudget = desired.disruptionBudget().isEmpty() && observed.disruptionBudgetExists();
-        boolean settled = !change.isInProgress()
+        boolean settled = isSupported
+                && !change.isInProgress()
                 && !PoolShape.of(observed.pool()).isChanging()
                 && scaling.isDone(observed.pool());
         Optional<DesiredCells> cells = cells(observed, volumes, settled);
@@ -128,26 +131,39 @@ public record PoolPlan(
                 secret,
                 List.copyOf(apply),
                 superfluousBudget ? List.of(disruptionBudget(observed)) : List.of(),
-                StalledPod.find(rollout.statefulSets(), observed.statefulSets(), observed.pods()),
+                releasesAll
+                        ? JointRestart.outdatedPods(observed, desired.statefulSets())
+                        : StalledPod.find(rollout.statefulSets(), observed.statefulSets(), observed.pods()),
                 desired.tls(),
                 desired.problems(),
                 rollout.later(),
+                joint,
                 open ? Optional.empty() : MaintenanceWindows.next(windows, now),
-                sweepSettings(observed),
-                quotas(observed),
+                sweepSettings(observed).filter(any -> isSupported),
+                quotas(observed).filter(any -> isSupported),
                 formation,
                 volumes,
-                VolumeRepairPlan.decide(observed, formation, now, lostVolumeAfter),
-                ForcedRecovery.decide(observed, formation),
+                VolumeRepairPlan.decide(observed, usable, now, lostVolumeAfter),
+                ForcedRecovery.decide(observed, usable),
                 PoisonEntry.find(observed),
                 scaling,
                 change,
-                formation instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change, now) : List.of(),
-                formation instanceof BootstrapPlan.Formed
+                usable instanceof BootstrapPlan.Formed ? VolumeMark.find(observed, change, now) : List.of(),
+                usable instanceof BootstrapPlan.Formed
                         ? SupersededClaims.toDelete(observed, scaling, change)
                         : List.of(),
                 cells,
                 ZoneGrowth.decide(observed, settled && cells.isEmpty(), now));
+    }
+
+    private static Rollout rollout(
+            ObservedPool observed, DesiredPool desired, MemberStates members, boolean mayRestart, boolean moves) {
+        Set<String> unused = new ChangeSafety(observed).unusedZones();
+        Map<Boolean, List<StatefulSet>> byUse = desired.statefulSets().stream()
+                .collect(Collectors.partitioningBy(
+                        set -> !unused.contains(set.getMetadata().getName())));
+        return Rollout.of(byUse.get(true), observed.statefulSets(), mayRestart, members)
+                .andUnused(byUse.get(false), !moves);
     }
 
     /** A self-managed pool does not wait for an expansion, which may never finish. */

@@ -37,9 +37,6 @@ public record QuorumLoss(
         RecoveryPlan plan,
         String token) {
 
-    /** The first pool version whose members can be fenced. */
-    private static final int SUPPORTED_SINCE = 10;
-
     /** Raft's order of logs. The host only makes the choice stable. */
     private static final Comparator<Survivor> BY_PROGRESS = Comparator.<Survivor>comparingLong(
                     survivor -> survivor.replica().lastTerm())
@@ -114,7 +111,7 @@ public record QuorumLoss(
         }
         RecoveryPlan plan = plan(epoch + 1, members, survivors);
         String token = token(observed.statuses(), plan, survivors, lost);
-        Optional<String> obstacle = obstacle(members, withoutReplica, stopped).or(() -> crashLoops(observed));
+        Optional<String> obstacle = obstacle(withoutReplica, stopped).or(() -> crashLoops(observed));
 
         return Optional.of(new QuorumLoss(survivors, withoutReplica, lost, obstacle, plan, token));
     }
@@ -152,17 +149,13 @@ public record QuorumLoss(
                 bestInformed.quorum().placement());
     }
 
-    private static Optional<String> obstacle(
-            Map<String, NodeStatus> members, List<Integer> withoutReplica, List<Integer> stopped) {
+    private static Optional<String> obstacle(List<Integer> withoutReplica, List<Integer> stopped) {
         if (!stopped.isEmpty()) {
             return Optional.of("A poison entry has stopped " + describe(stopped) + ".");
         }
-        if (!withoutReplica.isEmpty()) {
-            return Optional.of("No reachable member has a replica of " + describe(withoutReplica) + ".");
-        }
-        boolean supported =
-                members.values().stream().anyMatch(node -> node.poolVersion().current() >= SUPPORTED_SINCE);
-        return supported ? Optional.empty() : Optional.of("It requires pool version " + SUPPORTED_SINCE + ".");
+        return withoutReplica.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No reachable member has a replica of " + describe(withoutReplica) + ".");
     }
 
     /** A member reports a poison entry only after several crashes, and has all its data meanwhile. */

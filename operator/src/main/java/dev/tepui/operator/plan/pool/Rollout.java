@@ -37,12 +37,7 @@ public record Rollout(List<StatefulSet> statefulSets, List<String> later) {
      */
     static Rollout of(
             List<StatefulSet> desired, Map<String, StatefulSet> existing, boolean windowOpen, MemberStates members) {
-        List<ZoneRollout> zones = desired.stream()
-                .map(wanted -> new ZoneRollout(
-                        wanted,
-                        Optional.ofNullable(existing.get(wanted.getMetadata().getName())),
-                        members.strays()))
-                .toList();
+        List<ZoneRollout> zones = ZoneRollout.of(desired, existing, members.strays());
         MemberAvailability presence = new MemberAvailability(zones, members);
         Optional<String> turn = zones.stream()
                 .filter(zone -> zone.holdsPodsOfAnotherRevision() && !zone.isScaled())
@@ -60,6 +55,15 @@ public record Rollout(List<StatefulSet> statefulSets, List<String> later) {
             }
         }
         return new Rollout(List.copyOf(apply), List.copyOf(later));
+    }
+
+    /** The partitions during a {@link JointRestart}, which releases all pods or none. */
+    static Rollout together(List<StatefulSet> desired, Map<String, StatefulSet> existing, boolean releases) {
+        return new Rollout(
+                ZoneRollout.of(desired, existing, Set.of()).stream()
+                        .map(zone -> zone.withPartition(releases ? 0 : zone.holdingPartition()))
+                        .toList(),
+                List.of());
     }
 
     /** Adds StatefulSets whose pods hold nothing, and so need not wait for a turn. */

@@ -25,11 +25,7 @@ public record StalledPod(String name, String revision) {
      */
     static List<StalledPod> find(
             List<StatefulSet> applied, Map<String, StatefulSet> existing, Map<String, MemberPod> pods) {
-        return applied.stream()
-                .map(wanted -> new ZoneRollout(
-                        wanted,
-                        Optional.ofNullable(existing.get(wanted.getMetadata().getName())),
-                        Set.of()))
+        return ZoneRollout.of(applied, existing, Set.of()).stream()
                 .flatMap(zone -> find(zone, pods).stream())
                 .toList();
     }

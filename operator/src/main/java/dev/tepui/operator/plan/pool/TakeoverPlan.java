@@ -3,6 +3,7 @@ package dev.tepui.operator.plan.pool;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.RecoveryState.HeldTable;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.TableSpec;
@@ -62,9 +63,10 @@ public record TakeoverPlan(List<String> lostPools, List<String> skip, List<Table
     }
 
     private static boolean wasReadyAt(StoragePool pool, Instant time) {
-        return pool.getStatus().getConditions().stream()
-                .anyMatch(condition -> ConditionType.READY.value().equals(condition.getType())
-                        && "True".equals(condition.getStatus())
-                        && !Instant.parse(condition.getLastTransitionTime()).isAfter(time));
+        return ResourceStatus.isTrue(pool.getStatus(), ConditionType.READY)
+                && !Instant.parse(ResourceStatus.conditionOf(pool.getStatus(), ConditionType.READY)
+                                .orElseThrow()
+                                .getLastTransitionTime())
+                        .isAfter(time);
     }
 }

@@ -73,7 +73,7 @@ public record ZoneGrowth(String part, ObjectNode fields, String reason) {
         ChangeSafety safety = new ChangeSafety(observed);
         return observed.growth()
                 .steadyNodes()
-                .filter(cluster -> cluster.nodes() >= CellSpreading.ZONES && Member.supportChanges(observed.pool()))
+                .filter(cluster -> cluster.nodes() >= CellSpreading.ZONES)
                 .filter(cluster ->
                         Member.of(observed.pool()).stream().allMatch(safety::isHealthy) && !safety.hasPendingRestarts())
                 .map(cluster -> new ZoneGrowth(

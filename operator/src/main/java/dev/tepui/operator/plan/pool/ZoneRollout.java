@@ -20,6 +20,16 @@ import java.util.stream.IntStream;
  * @param strays the names of pods with a template revision that their StatefulSet no longer has
  */
 record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> strays) {
+    /** @param existing the existing StatefulSets, by name */
+    static List<ZoneRollout> of(List<StatefulSet> desired, Map<String, StatefulSet> existing, Set<String> strays) {
+        return desired.stream()
+                .map(wanted -> new ZoneRollout(
+                        wanted,
+                        Optional.ofNullable(existing.get(wanted.getMetadata().getName())),
+                        strays))
+                .toList();
+    }
+
     String name() {
         return wanted.getMetadata().getName();
     }
@@ -132,7 +142,9 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
     }
 
     boolean hasTemplateChange() {
-        return found.isPresent() && !Objects.equals(fingerprint(wanted), fingerprint(found.get()));
+        return found.isPresent()
+                && !Objects.equals(
+                        Annotations.templateFingerprint(wanted), Annotations.templateFingerprint(found.get()));
     }
 
     /** Whether the status reflects the StatefulSet's current generation. */
@@ -182,10 +194,5 @@ record ZoneRollout(StatefulSet wanted, Optional<StatefulSet> found, Set<String> 
 
     private Optional<StatefulSetStatus> status() {
         return found.map(StatefulSet::getStatus);
-    }
-
-    private static String fingerprint(StatefulSet statefulSet) {
-        Map<String, String> annotations = statefulSet.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(Annotations.TEMPLATE_FINGERPRINT);
     }
 }

@@ -9,7 +9,6 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
-import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedTable;
@@ -28,16 +27,14 @@ final class OtherRegions {
 
     /**
      * Returns the desired definition in a form that the pool accepts: without its own region, and without any replicas
-     * if the pool has no peers or does not support them. A table with replicas has a stream, which uses disk space.
+     * if the pool has no peers. A table with replicas has a stream, which uses disk space.
      */
     static ObjectNode supportedDefinition(ObservedTable observed, ObjectNode wanted) {
         if (!wanted.has(MEMBER)) {
             return wanted;
         }
         ObjectNode known = wanted.deepCopy();
-        if (observed.pool().filter(Member::supportRegions).isEmpty()
-                || isMigrating(observed)
-                || Tenancy.of(observed.table()).isTenant()) {
+        if (isMigrating(observed) || Tenancy.of(observed.table()).isTenant()) {
             return known.without(MEMBER);
         }
         StoragePool pool = observed.pool().get();

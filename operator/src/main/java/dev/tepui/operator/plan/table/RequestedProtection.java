@@ -5,6 +5,7 @@ import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolPeer;
+import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.SseSpecification;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
@@ -15,7 +16,6 @@ import dev.tepui.operator.naming.AuthenticationMode;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.naming.Tenancy;
 import dev.tepui.operator.observe.ObservedTable;
-import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +35,9 @@ public final class RequestedProtection {
     public record Missing(boolean needsAction, String message) {}
 
     private static final String FALSE = "False";
+
+    private static final String AWAITED_PITR =
+            "Point-in-time recovery starts when all members use the pool's object store.";
 
     private final StoragePool pool;
     private final Tenancy tenancy;
@@ -64,11 +67,8 @@ public final class RequestedProtection {
     /** What keeps the table from being created. It may be created before another region has it. */
     Optional<Missing> missingForNewTable() {
         List<String> pending = new ArrayList<>(unconfirmedByMembers());
-        if (pitr && !(Member.supportBackups(pool) && Member.haveObjectStore(pool))) {
-            pending.add(awaitedPitr());
-        }
-        if (!otherRegions.isEmpty() && !Member.supportRegions(pool)) {
-            pending.add("Replication starts when all members report a version that supports global tables.");
+        if (pitr && !Member.haveObjectStore(pool)) {
+            pending.add(AWAITED_PITR);
         }
         return missing(unavailableInPool(), pending);
     }
@@ -83,7 +83,7 @@ public final class RequestedProtection {
         // A member that has just restarted reports its protection only after a few seconds.
         List<String> pending = new ArrayList<>(wasReady(table) ? List.of() : unconfirmedByMembers());
         if (pitr && !hasPitr(state.definition())) {
-            pending.add(awaitedPitr());
+            pending.add(AWAITED_PITR);
         }
         for (String region : otherRegions) {
             Optional<TableState.Replica> replica = state.replicas().stream()
@@ -145,16 +145,14 @@ public final class RequestedProtection {
         if (encryption && !hasEncryptedFiles()) {
             pending.add("The members have not encrypted all their files yet.");
         }
-        if (policy && !Member.supportPolicies(pool)) {
-            pending.add("Policies are enforced when all members report a version that supports them.");
-        } else if (policy && !enforcesPolicies()) {
+        if (policy && !enforcesPolicies()) {
             pending.add("Policies are enforced when all members have applied spec.authentication: Required.");
         }
         return pending;
     }
 
     private boolean hasEncryptedFiles() {
-        return find(pool.getStatus().getConditions(), ConditionType.ENCRYPTED_AT_REST)
+        return ResourceStatus.conditionOf(pool.getStatus(), ConditionType.ENCRYPTED_AT_REST)
                 .filter(condition -> !ConditionReason.ENCRYPTING_FILES.value().equals(condition.getReason()))
                 .isPresent();
     }
@@ -164,29 +162,13 @@ public final class RequestedProtection {
                 && Authentication.REQUIRED.equals(pool.getStatus().getAccess().authentication());
     }
 
-    private String awaitedPitr() {
-        return "Point-in-time recovery starts when all members "
-                + (Member.supportBackups(pool)
-                        ? "use the pool's object store."
-                        : "report a version that supports backups.");
-    }
-
     /** Whether the Table has been Ready with its current spec. An unreachable pool changes only True to Unknown. */
     private static boolean wasReady(Table table) {
-        return table.getStatus() != null
-                && find(table.getStatus().getConditions(), ConditionType.READY)
-                        .filter(ready -> !FALSE.equals(ready.getStatus()))
-                        .filter(ready ->
-                                !ConditionReason.RECONCILE_ERROR.value().equals(ready.getReason()))
-                        .filter(ready -> table.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
-                        .isPresent();
-    }
-
-    private static Optional<Condition> find(List<Condition> conditionsOrNull, ConditionType type) {
-        return Optional.ofNullable(conditionsOrNull).stream()
-                .flatMap(List::stream)
-                .filter(condition -> type.value().equals(condition.getType()))
-                .findFirst();
+        return ResourceStatus.conditionOf(table.getStatus(), ConditionType.READY)
+                .filter(ready -> !FALSE.equals(ready.getStatus()))
+                .filter(ready -> !ConditionReason.RECONCILE_ERROR.value().equals(ready.getReason()))
+                .filter(ready -> table.getMetadata().getGeneration().equals(ready.getObservedGeneration()))
+                .isPresent();
     }
 
     private static Optional<Missing> missing(List<String> unavailable, List<String> pending) {

@@ -60,7 +60,7 @@ public final class SinkDraining {
                 state.streamSinks().stream().map(TableState.Sink::definition).toList();
         ArrayNode wanted = effective
                 .streamSinks()
-                .map(sinks -> SupportedSinks.of(observed, sinks, state.streamSinks()))
+                .map(sinks -> DeclaredSinks.of(observed, sinks, state.streamSinks()))
                 .orElseGet(() -> JsonNodeFactory.instance.arrayNode().addAll(present))
                 .removeIf(sink -> lost.contains(sink.path("name").asText()));
         Optional<TableDeclaration> change = wanted.valueStream().toList().containsAll(present)

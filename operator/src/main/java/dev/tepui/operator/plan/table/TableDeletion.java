@@ -67,9 +67,7 @@ public sealed interface TableDeletion {
             // would block the deletion of the namespace or CRD forever.
             return new Gone();
         }
-        Optional<TableState> state = observed.inPool()
-                .filter(NodeResponse.Ok.class::isInstance)
-                .map(response -> ((NodeResponse.Ok<TableState>) response).value());
+        Optional<TableState> state = observed.state();
         if (state.filter(found -> belongsToAnother(found, observed)).isPresent()) {
             return new Gone();
         }
@@ -119,7 +117,7 @@ public sealed interface TableDeletion {
     private static TableDeletion unreachable(ObservedTable observed) {
         return new Wait(
                 ConditionReason.POOL_UNREACHABLE,
-                TablePlan.unreachable(observed.poolNames()).message()
+                TablePlan.unavailable(observed.poolNames(), observed.pool().orElseThrow())
                         + " The table is deleted when a member responds. To delete only the resource and keep the"
                         + " table, annotate the resource with tepui.dev/deletion-policy: retain.");
     }

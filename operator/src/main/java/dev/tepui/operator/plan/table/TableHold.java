@@ -38,7 +38,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     public Optional<RestoreOrigin> origin(NodeResponse<RecoveryState> response) {
         return switch (response) {
             case NodeResponse.Ok<RecoveryState>(RecoveryState state) -> origin(state);
-            // Pools without an object store and members of earlier releases hold nothing back.
+            // Pools without an object store hold nothing back.
             case NodeResponse.NotFound<RecoveryState> none -> originByStatus();
             default ->
                 waiting(

@@ -1,10 +1,12 @@
 package dev.tepui.operator.plan.table;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.AdminCodec;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.definition.EffectiveDefinition;
+import dev.tepui.crd.definition.SpecInsights;
 import dev.tepui.crd.v1alpha1.Autoscaling;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
@@ -30,7 +32,7 @@ import java.util.stream.StreamSupport;
 
 /** The plan for a Table resource. The resource is the source of truth, so any drift in the pool is corrected. */
 public sealed interface TablePlan {
-    /** A definition member that a pool accepts only when all its members support it. */
+    /** A definition member that a pool accepts only with an object store. */
     String CONTINUOUS_BACKUPS = "PointInTimeRecoverySpecification";
 
     /** Create the default pool that the table needs. */
@@ -80,7 +82,7 @@ public sealed interface TablePlan {
         if (observed.inPool().isEmpty() || observed.access().isEmpty()) {
             return new Wait(
                     ConditionReason.POOL_NOT_READY,
-                    "The pool " + observed.poolNames().name() + " is starting.");
+                    unavailable(observed.poolNames(), observed.pool().get()));
         }
         PoolAccess access = observed.access().get();
         return switch (observed.inPool().get()) {
@@ -97,6 +99,17 @@ public sealed interface TablePlan {
                 ConditionReason.POOL_UNREACHABLE,
                 "The pool " + pool.name()
                         + " has no quorum, or is unreachable from the operator. See its Ready condition.");
+    }
+
+    /** Why a pool has reported nothing about a table or backup. */
+    static String unavailable(PoolNames names, StoragePool pool) {
+        if (Member.haveSupportedVersion(pool)) {
+            return unreachable(names).message();
+        }
+        return "The pool " + names.name()
+                + (Member.areBootstrapped(pool)
+                        ? " is starting, or must be upgraded. See its conditions."
+                        : " is starting.");
     }
 
     private static TablePlan withoutPool(ObservedTable observed, DefaultPools defaultPools) {
@@ -152,14 +165,6 @@ public sealed interface TablePlan {
         if (observed.origin().orElse(null) instanceof RestoreOrigin.Unknown unknown) {
             return new Wait(unknown.reason(), unknown.message());
         }
-        boolean knowsBackups = observed.pool().filter(Member::supportBackups).isPresent();
-        if (observed.origin().isPresent() && !knowsBackups) {
-            // A member of an older release would ignore the source and create an empty table.
-            return new Wait(
-                    ConditionReason.RESTORE_SOURCE_NOT_READY,
-                    "The table is restored when all members of the pool "
-                            + observed.poolNames().name() + " run a release that supports backups.");
-        }
         Optional<RequestedProtection.Missing> missing =
                 RequestedProtection.of(observed, effective).missingForNewTable();
         if (missing.isPresent()) {
@@ -169,60 +174,59 @@ public sealed interface TablePlan {
                     ? new Unprotected(message)
                     : new Wait(ConditionReason.PROTECTION_PENDING, message);
         }
-        if (SupportedSinks.awaitIntegrations(observed)) {
-            // Without its sinks, the table would accept changes that they never receive.
-            return awaitUpgrade(
-                    observed, "streamSinks with " + String.join(", ", SupportedSinks.unsupportedSettings(observed)));
-        }
-        List<String> withoutSecret = SupportedSinks.withUnusableRuntimeSecret(observed);
+        List<String> withoutSecret = DeclaredSinks.withUnusableRuntimeSecret(observed);
         if (!withoutSecret.isEmpty()) {
             return new Wait(
                     ConditionReason.SECRET_UNUSABLE,
                     "The table is created when the Secret of its sink " + String.join(", ", withoutSecret)
                             + " is usable; see the condition CredentialsInvalid.");
         }
-        if (awaitsMigrationSupport(observed)) {
-            return awaitUpgrade(observed, "migration");
-        }
         TableDeclaration table = new TableDeclaration(
                 observed.tableName(),
                 TableOwner.of(observed.uid()),
                 definition(observed, effective.definition()),
-                effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, List.of())),
+                effective.streamSinks().map(sinks -> DeclaredSinks.of(observed, sinks, List.of())),
                 Optional.of(effective.autoscaling()),
                 observed.origin().map(origin -> ((RestoreOrigin.Known) origin).source()),
                 MigrationChange.declaration(observed.table(), null));
         return new Declare(access, table, Optional.empty());
     }
 
-    /** A member of an older release would ignore the migration, and serve an empty table that accepts writes. */
-    private static boolean awaitsMigrationSupport(ObservedTable observed) {
-        return observed.table().getSpec().getMigration() != null
-                && observed.pool().filter(Member::supportIntegrations).isEmpty();
-    }
-
-    private static Wait awaitUpgrade(ObservedTable observed, String feature) {
-        return new Wait(
-                ConditionReason.POOL_NOT_READY,
-                "The table waits until all members of the pool "
-                        + observed.poolNames().name() + " run a release that supports " + feature + ".");
-    }
-
     /**
-     * Omits the settings that the pool would reject: features that members of an older release do not support, and
-     * point-in-time recovery without an object store. An existing table still serves without them.
+     * Omits the settings that the pool would reject: replicas without peers, and point-in-time recovery without an
+     * object store. An existing table still serves without them.
      */
     static ObjectNode definition(ObservedTable observed, ObjectNode wanted) {
-        boolean on = RequestedProtection.hasPitr(wanted);
-        ObjectNode pending = PendingInsights.definition(observed, wanted);
-        ObjectNode known = OtherRegions.supportedDefinition(
-                observed, Policies.supportedDefinition(observed, VectorIndexes.supportedDefinition(observed, pending)));
-        return observed.pool()
-                        .filter(Member::supportBackups)
-                        .filter(pool -> !on || Member.haveObjectStore(pool))
-                        .isPresent()
-                ? known
-                : known.deepCopy().without(CONTINUOUS_BACKUPS);
+        ObjectNode known = OtherRegions.supportedDefinition(observed, withPendingInsights(observed, wanted));
+        return RequestedProtection.hasPitr(wanted)
+                        && !Member.haveObjectStore(observed.pool().orElseThrow())
+                ? known.deepCopy().without(CONTINUOUS_BACKUPS)
+                : known;
+    }
+
+    /** Omits the Contributor Insights settings that the pool has already. It keeps those that a declaration omits. */
+    private static ObjectNode withPendingInsights(ObservedTable observed, ObjectNode wanted) {
+        if (!wanted.has(SpecInsights.MEMBER)) {
+            return wanted;
+        }
+        JsonNode present = observed.state()
+                .map(state -> state.definition().path(SpecInsights.MEMBER))
+                .orElseGet(wanted::arrayNode);
+        ObjectNode known = wanted.deepCopy();
+        ArrayNode pending = known.withArrayProperty(SpecInsights.MEMBER)
+                .removeIf(setting -> SpecInsights.isSatisfied(setting, present));
+        return pending.isEmpty() ? known.without(SpecInsights.MEMBER) : known;
+    }
+
+    /** Adds an empty value for each existing policy that the definition omits. Removing a grant must revoke it. */
+    private static ObjectNode withRevokedPolicies(ObjectNode wanted, ObjectNode actual) {
+        ObjectNode complete = wanted.deepCopy();
+        for (String member : List.of("ResourcePolicy", "StreamResourcePolicy")) {
+            if (actual.has(member) && !wanted.has(member)) {
+                complete.put(member, "");
+            }
+        }
+        return complete;
     }
 
     private static TablePlan compare(
@@ -243,16 +247,13 @@ public sealed interface TablePlan {
                     ConditionReason.CREATING,
                     "The table is being deleted in the pool; the operator then creates it again.");
         }
-        if (state.migration() == null && awaitsMigrationSupport(observed)) {
-            return awaitUpgrade(observed, "migration");
-        }
         ObjectNode reported =
                 OtherRegions.withoutDisabledStream(definition(observed, effective.definition()), state.definition());
-        ObjectNode wanted = Policies.withRevocations(reported, state.definition());
+        ObjectNode wanted = withRevokedPolicies(reported, state.definition());
         ObjectNode definition =
-                ScaledCapacity.preserveIn(UnmanagedSettings.preserve(wanted, state.definition()), state);
+                UnmanagedSettings.preserveScaledCapacity(UnmanagedSettings.preserve(wanted, state.definition()), state);
         Optional<ArrayNode> streamSinks =
-                effective.streamSinks().map(sinks -> SupportedSinks.of(observed, sinks, state.streamSinks()));
+                effective.streamSinks().map(sinks -> DeclaredSinks.of(observed, sinks, state.streamSinks()));
         boolean asWanted = DefinitionDifference.none(definition, state.definition())
                 && streamSinks.map(sinks -> sameSinks(sinks, state)).orElse(true)
                 && MigrationChange.isNone(observed.table(), state.migration())
@@ -286,9 +287,7 @@ public sealed interface TablePlan {
      * source could replace a table whose restore has just failed with an empty one.
      */
     private static boolean isScaledAs(Autoscaling wanted, TableState state) {
-        return state.autoscaling() == null
-                || !state.isActive()
-                || AdminCodec.convert(state.autoscaling(), Autoscaling.class).equals(wanted);
+        return !state.isActive() || wanted.equals(AdminCodec.convert(state.autoscaling(), Autoscaling.class));
     }
 
     private static boolean sameSinks(ArrayNode wanted, TableState state) {

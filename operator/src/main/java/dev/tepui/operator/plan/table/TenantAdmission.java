@@ -30,29 +30,19 @@ public final class TenantAdmission {
                     .orElse(SharingConsent.missing(tenancy));
             return Optional.of(new TablePlan.Wait(ConditionReason.POOL_NOT_SHARED, message));
         }
-        boolean canAdmit = pool.filter(Member::supportTenants)
-                .filter(found -> !Member.areHibernated(found))
-                .isPresent();
-        return Optional.of(
-                canAdmit
-                        ? new TablePlan.Wait(
-                                ConditionReason.CREATING,
-                                pool.flatMap(tenancy::statusIn)
-                                        .map(PoolTenantStatus::message)
-                                        .orElse("The pool " + tenancy.poolName()
-                                                + " has not admitted this namespace yet."))
-                        : new TablePlan.Wait(
-                                ConditionReason.POOL_NOT_READY,
-                                "The pool " + tenancy.poolName() + " admits this namespace when "
-                                        + awaited(pool.orElseThrow()) + "."));
-    }
-
-    private static String awaited(StoragePool pool) {
-        if (Member.areHibernated(pool)) {
-            return "its owner resumes it from hibernation";
+        StoragePool shared = pool.orElseThrow();
+        if (Member.haveSupportedVersion(shared) && !Member.areHibernated(shared)) {
+            String message = tenancy.statusIn(shared)
+                    .map(PoolTenantStatus::message)
+                    .orElse("The pool " + tenancy.poolName() + " has not admitted this namespace yet.");
+            return Optional.of(new TablePlan.Wait(ConditionReason.CREATING, message));
         }
-        // A new pool has the first version until it raises that to the newest one.
-        return Member.supportBackups(pool) ? "all its members run a release that supports sharing" : "it has started";
+        String awaited = Member.areHibernated(shared)
+                ? "its owner resumes it from hibernation"
+                : "it has started with a supported release";
+        return Optional.of(new TablePlan.Wait(
+                ConditionReason.POOL_NOT_READY,
+                "The pool " + tenancy.poolName() + " admits this namespace when " + awaited + "."));
     }
 
     /** Whether the namespace has no access, and gets none without the pool's owner. */

@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tepui.admin.TableState;
+import dev.tepui.admin.TableState.ScaledUnits;
 import dev.tepui.crd.definition.CreateTableShape;
 import dev.tepui.crd.definition.UsedAttributes;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -23,6 +27,9 @@ final class UnmanagedSettings {
     private static final String VECTOR_INDEXES = "VectorIndexes";
     private static final String ATTRIBUTE_DEFINITIONS = "AttributeDefinitions";
     private static final String ATTRIBUTE_NAME = "AttributeName";
+    private static final String CAPACITY = "ProvisionedThroughput";
+    private static final Map<String, String> CAPACITY_MEMBERS =
+            Map.of("READ", "ReadCapacityUnits", "WRITE", "WriteCapacityUnits");
 
     private UnmanagedSettings() {}
 
@@ -84,5 +91,36 @@ final class UnmanagedSettings {
             }
         }
         return MissingNode.getInstance();
+    }
+
+    /**
+     * Preserves autoscaled capacity in a table's definition. The pool controls that capacity, and a manifest only
+     * specifies its initial value. A different value in the pool is therefore not drift, and declarations use the
+     * pool's current value.
+     *
+     * @param wanted the desired definition, modified in place to have the current value of all autoscaled capacity
+     */
+    static ObjectNode preserveScaledCapacity(ObjectNode wanted, TableState state) {
+        for (ScaledUnits scaled : Objects.requireNonNullElse(state.scaledUnits(), List.<ScaledUnits>of())) {
+            JsonNode holder = holder(wanted, scaled);
+            JsonNode now = holder(state.definition(), scaled).path(CAPACITY).path(CAPACITY_MEMBERS.get(scaled.units()));
+            if (holder.path(CAPACITY) instanceof ObjectNode capacity && !now.isMissingNode()) {
+                capacity.set(CAPACITY_MEMBERS.get(scaled.units()), now);
+            }
+        }
+        return wanted;
+    }
+
+    /** The part of a definition that holds the capacity; a missing node if the definition has no such index. */
+    private static JsonNode holder(ObjectNode definition, ScaledUnits scaled) {
+        return scaled.index() == null
+                ? definition
+                : definition
+                        .path("GlobalSecondaryIndexes")
+                        .valueStream()
+                        .filter(index ->
+                                scaled.index().equals(index.path("IndexName").asText()))
+                        .findFirst()
+                        .orElseGet(MissingNode::getInstance);
     }
 }

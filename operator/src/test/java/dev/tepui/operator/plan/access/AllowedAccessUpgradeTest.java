@@ -2,11 +2,13 @@ package dev.tepui.operator.plan.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.naming.PodIds;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
@@ -66,8 +68,14 @@ class AllowedAccessUpgradeTest {
     }
 
     private static ConfigMap ofThisRelease(StoragePool pool) {
-        NodeDefaults defaults = new NodeDefaults("node", List.of(), "http://tepui-operator.tepui-system.svc");
-        return DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of()).shared().stream()
+        NodeDefaults defaults = new NodeDefaults(
+                "node",
+                List.of(),
+                "http://tepui-operator.tepui-system.svc",
+                "",
+                new PoolEgress(null, null, null),
+                PodIds.OF_IMAGE);
+        return DesiredPool.of(pool, defaults, DesiredTls.NONE, Map.of(), List.of()).shared().stream()
                 .filter(object -> object.getMetadata().getName().equals("default-node"))
                 .map(ConfigMap.class::cast)
                 .findFirst()

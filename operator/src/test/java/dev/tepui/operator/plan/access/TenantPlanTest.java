@@ -188,7 +188,7 @@ class TenantPlanTest {
         assertThat(TenantAdmission.obstacle(shop, Optional.of(pool(ALL)), Optional.empty())
                         .orElseThrow()
                         .message())
-                .endsWith("admits this namespace when it has started.");
+                .endsWith("admits this namespace when it has started with a supported release.");
     }
 
     @Test

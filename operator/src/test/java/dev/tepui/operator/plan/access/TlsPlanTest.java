@@ -13,8 +13,10 @@ import dev.tepui.operator.certificate.Identity;
 import dev.tepui.operator.certificate.MemberTls;
 import dev.tepui.operator.desired.CertificateSecret;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
 import dev.tepui.operator.observe.ObservedTls;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +77,10 @@ class TlsPlanTest {
                 Optional.empty(),
                 Map.of("default-a-0", new NodeResponse.Ok<>(status)),
                 List.of(),
-                Map.of());
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
     }
 
     /** The TLS state in the form that storage nodes report. */

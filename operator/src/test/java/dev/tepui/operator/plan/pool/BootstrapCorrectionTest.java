@@ -3,6 +3,7 @@ package dev.tepui.operator.plan.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.admin.NodeStatus;
+import dev.tepui.crd.v1alpha1.PoolEgress;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
@@ -10,6 +11,7 @@ import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.desired.DesiredPool;
 import dev.tepui.operator.desired.DesiredTls;
 import dev.tepui.operator.desired.NodeDefaults;
+import dev.tepui.operator.naming.PodIds;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.ObservedBootstrap;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -25,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each rule in the class comment of {@link BootstrapCorrection}. A mistake in any of them deletes data. */
 class BootstrapCorrectionTest {
-    private static final NodeDefaults DEFAULTS = new NodeDefaults("node:1", List.of(), "http://operator");
+    private static final NodeDefaults DEFAULTS = new NodeDefaults(
+            "node:1", List.of(), "http://operator", "", new PoolEgress(null, null, null), PodIds.OF_IMAGE);
 
     private final StoragePool before = pool("fsat", "a", "b", "c");
     private final Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
@@ -140,7 +143,8 @@ class BootstrapCorrectionTest {
     }
 
     private List<StatefulSet> sets() {
-        return DesiredPool.of(before, DEFAULTS, DesiredTls.NONE, Map.of()).statefulSets();
+        return DesiredPool.of(before, DEFAULTS, DesiredTls.NONE, Map.of(), List.of())
+                .statefulSets();
     }
 
     private void claims(String phase) {

@@ -16,7 +16,9 @@ import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.FakeNodeClient;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.nodeclient.PoolAccess;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class BootstrapPlanTest {
     private static final String UID = "uid";
     private static final List<String> HOSTS = List.of("a", "b", "c");
-    private static final PoolAccess ACCESS = new PoolAccess("default", null, HOSTS, 8020, "secret");
+    private static final PoolAccess ACCESS = new PoolAccess("default", null, HOSTS, 8020, "secret", null);
 
     private final FakeNodeClient nodes = new FakeNodeClient();
 
@@ -98,7 +100,7 @@ class BootstrapPlanTest {
     @Test
     void shouldFinishABootstrapThatHasReachedOnlyAMinorityOfOneCell() {
         List<String> hosts = List.of("a0", "a1", "b0", "b1", "c0", "c1");
-        PoolAccess access = new PoolAccess("default", null, hosts, 8020, "secret");
+        PoolAccess access = new PoolAccess("default", null, hosts, 8020, "secret", null);
         StoragePool pool = observed(false).pool();
         pool.getStatus().setCells(2);
         List.of("a0", "a1", "b0", "c0").forEach(host -> nodes.formed.put(host, UID));
@@ -200,7 +202,7 @@ class BootstrapPlanTest {
     private BootstrapPlan decide(PoolRecovery recovery) {
         ObservedPool observed = observed(true);
         observed.pool().setSpec(new StoragePoolSpec());
-        observed.pool().getSpec().setObjectStore(new PoolObjectStore(null, null, null, recovery, null));
+        observed.pool().getSpec().setObjectStore(new PoolObjectStore(null, null, null, recovery, null, null, null));
         return BootstrapPlan.decide(observed);
     }
 
@@ -224,6 +226,17 @@ class BootstrapPlanTest {
     }
 
     private static ObservedPool asking(StoragePool pool, Map<String, NodeResponse<NodeStatus>> members) {
-        return new ObservedPool(pool, Map.of(), Map.of(), false, Optional.of(ACCESS), members, List.of(), Map.of());
+        return new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                false,
+                Optional.of(ACCESS),
+                members,
+                List.of(),
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
     }
 }

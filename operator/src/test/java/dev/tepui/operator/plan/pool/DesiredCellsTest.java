@@ -23,7 +23,7 @@ class DesiredCellsTest {
 
     private final List<PoolLoad> loads = new ArrayList<>();
     private final List<DesiredCells> changes = new ArrayList<>();
-    private PoolAutoscaling bounds = new PoolAutoscaling(1, 8);
+    private PoolAutoscaling bounds = new PoolAutoscaling(1, 8, null, null);
     private Instant now = Instant.parse("2026-11-23T00:00:00Z");
     private Instant movingUntil = now;
     private int cells = 2;
@@ -245,7 +245,7 @@ class DesiredCellsTest {
 
     @Test
     void shouldStayWithinItsBounds() {
-        bounds = new PoolAutoscaling(2, 3);
+        bounds = new PoolAutoscaling(2, 3, null, null);
         runFor(60, minute -> 5);
         assertThat(numbers()).containsExactly(3);
 

@@ -6,7 +6,9 @@ import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.HashSet;
@@ -50,7 +52,17 @@ class DrainingZoneTest {
                 .collect(Collectors.toMap(
                         pod -> pod,
                         pod -> new MemberPod(
-                                null, false, false, true, false, false, Optional.empty(), null, null, null)));
+                                null,
+                                false,
+                                false,
+                                true,
+                                false,
+                                false,
+                                Optional.empty(),
+                                null,
+                                null,
+                                null,
+                                List.of())));
         Set<String> ready = zones.stream()
                 .flatMap(zone -> Stream.of("default-" + zone + "-0", "default-" + zone + "-1"))
                 .collect(Collectors.toCollection(HashSet::new));
@@ -59,7 +71,18 @@ class DrainingZoneTest {
         MemberStates members = new MemberStates(ready, ready, ready, homeless, Set.of(), Set.of(), true, groupsStay);
         return DrainingZone.budget(
                 USUAL,
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), Map.of(), List.of(), pods),
+                new ObservedPool(
+                        pool,
+                        Map.of(),
+                        Map.of(),
+                        true,
+                        Optional.empty(),
+                        Map.of(),
+                        List.of(),
+                        pods,
+                        PoolVolumes.NONE,
+                        List.of(),
+                        ObservedGrowth.NONE),
                 members);
     }
 

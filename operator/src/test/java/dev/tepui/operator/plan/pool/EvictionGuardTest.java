@@ -6,6 +6,7 @@ import dev.tepui.operator.observe.MemberPod;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ class EvictionGuardTest {
             .build();
 
     private static MemberPod pod(boolean ready) {
-        return new MemberPod("1", ready, false, false, false, false, Optional.empty(), null, null, null);
+        return new MemberPod("1", ready, false, false, false, false, Optional.empty(), null, null, null, List.of());
     }
 
     private static int available(Set<String> responding, Set<String> ready, boolean thirdIsReadyForKubernetes) {

@@ -15,7 +15,9 @@ import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import dev.tepui.operator.plan.CaseTable;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -38,7 +40,6 @@ class ForcedRecoveryTest {
     private final StoragePool pool = new StoragePool();
     private final Map<String, NodeResponse<NodeStatus>> members = new TreeMap<>();
     private final Map<String, MemberPod> pods = new TreeMap<>();
-    private int poolVersion = 10;
     private List<IntegrityState.Damage> damage = List.of();
 
     @BeforeEach
@@ -94,16 +95,11 @@ class ForcedRecoveryTest {
     }
 
     @Test
-    void shouldRejectARecoveryWithoutAReplicaOfEveryGroupOrInAnOldPool() {
+    void shouldRejectARecoveryWithoutAReplicaOfEveryGroup() {
         stalls("c", 0, log(-1, 2, 10));
         confirm();
         assertThat(loss().obstacle())
                 .hasValueSatisfying(text -> assertThat(text).contains("group 0"));
-        assertThat(decide().plan()).isEmpty();
-
-        poolVersion = 9;
-        stalls("c", 0, log(-1, 2, 10), log(0, 2, 50));
-        confirm();
         assertThat(decide().plan()).isEmpty();
     }
 
@@ -226,7 +222,7 @@ class ForcedRecoveryTest {
                 "poolId",
                 "id",
                 "poolVersion",
-                Map.of("current", poolVersion),
+                Map.of("current", 16, "known", 16),
                 "placement",
                 Map.of("version", 1, "groups", List.of(Map.of("cell", 0))),
                 "quorum",
@@ -254,7 +250,18 @@ class ForcedRecoveryTest {
 
     private ForcedRecovery decide(BootstrapPlan formation) {
         return ForcedRecovery.decide(
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, List.of(), pods),
+                new ObservedPool(
+                        pool,
+                        Map.of(),
+                        Map.of(),
+                        true,
+                        Optional.empty(),
+                        members,
+                        List.of(),
+                        pods,
+                        PoolVolumes.NONE,
+                        List.of(),
+                        ObservedGrowth.NONE),
                 formation);
     }
 }

@@ -26,7 +26,7 @@ class InitialCellsTest {
     }
 
     private void allow(int min, int max) {
-        pool.getSpec().setAutoscaling(new PoolAutoscaling(min, max));
+        pool.getSpec().setAutoscaling(new PoolAutoscaling(min, max, null, null));
     }
 
     private void follow() {

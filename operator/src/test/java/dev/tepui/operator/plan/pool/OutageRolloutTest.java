@@ -11,7 +11,9 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.MemberPod;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashMap;
@@ -205,7 +207,8 @@ class OutageRolloutTest {
                             Optional.empty(),
                             null,
                             null,
-                            null));
+                            null,
+                            List.of()));
             responses.put(
                     member.host(),
                     phase.compareTo(Phase.REPLAYING) < 0
@@ -214,8 +217,18 @@ class OutageRolloutTest {
         });
         Map<String, StatefulSet> existing = new HashMap<>();
         zones.forEach((name, zone) -> existing.put(name, zone.observed(readyPods)));
-        ObservedPool observed =
-                new ObservedPool(pool, existing, Map.of(), true, Optional.empty(), responses, List.of(), pods);
+        ObservedPool observed = new ObservedPool(
+                pool,
+                existing,
+                Map.of(),
+                true,
+                Optional.empty(),
+                responses,
+                List.of(),
+                pods,
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         int cells = pool.getSpec().getCells();
         MemberStates states = MemberStates.of(
                 observed,

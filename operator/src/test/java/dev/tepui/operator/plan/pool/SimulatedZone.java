@@ -114,7 +114,8 @@ final class SimulatedZone {
                 Optional.empty(),
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** The controller recreates a deleted pod with the template that the partition gives it. */

@@ -8,7 +8,9 @@ import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.operator.observe.LostVolume;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
@@ -64,8 +66,18 @@ class VolumeRepairPlanTest {
         StoragePoolSpec spec = new StoragePoolSpec();
         spec.setStorage(new PoolStorage(null, null, null, whenLost, null));
         pool.setSpec(spec);
-        ObservedPool observed =
-                new ObservedPool(pool, Map.of(), Map.of(), true, Optional.empty(), members, lost, Map.of());
+        ObservedPool observed = new ObservedPool(
+                pool,
+                Map.of(),
+                Map.of(),
+                true,
+                Optional.empty(),
+                members,
+                lost,
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE);
         return VolumeRepairPlan.decide(observed, formation, SINCE.plus(later), AFTER);
     }
 

@@ -8,7 +8,9 @@ import dev.tepui.crd.v1alpha1.PoolStorageGrowth;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.operator.nodeclient.NodeResponse;
+import dev.tepui.operator.observe.ObservedGrowth;
 import dev.tepui.operator.observe.ObservedPool;
+import dev.tepui.operator.observe.PoolVolumes;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimConditionBuilder;
@@ -71,8 +73,18 @@ class VolumeSizePlanTest {
         StoragePoolSpec spec = new StoragePoolSpec();
         spec.setStorage(new PoolStorage(new Quantity(size), null, null, null, growth));
         pool.setSpec(spec);
-        return VolumeSizePlan.decide(
-                new ObservedPool(pool, Map.of(), claims, true, Optional.empty(), responses, List.of(), Map.of()));
+        return VolumeSizePlan.decide(new ObservedPool(
+                pool,
+                Map.of(),
+                claims,
+                true,
+                Optional.empty(),
+                responses,
+                List.of(),
+                Map.of(),
+                PoolVolumes.NONE,
+                List.of(),
+                ObservedGrowth.NONE));
     }
 
     private static List<String> names(List<PersistentVolumeClaim> claims) {

@@ -179,7 +179,7 @@ class TableHoldTest {
     }
 
     @Test
-    void shouldWaitForAnUnreachablePoolButNotForAnEarlierRelease() {
+    void shouldWaitForAnUnreachablePoolButNotForOneWithoutAnObjectStore() {
         assertThat(describe(origin(table(null), null, new NodeResponse.Unreachable<>("timeout"))))
                 .isEqualTo("PoolUnreachable");
         assertThat(describe(origin(table(null), null, new NodeResponse.NotFound<>())))

@@ -29,7 +29,7 @@ class UndoPlanTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final PoolNames POOL = new PoolNames("shop", "default");
     private static final Optional<PoolAccess> ACCESS =
-            Optional.of(new PoolAccess("default", "id", List.of("a"), 8020, "secret"));
+            Optional.of(new PoolAccess("default", "id", List.of("a"), 8020, "secret", null));
     private static final String RESTORED = "{spec: {restoreFrom: {backupName: monday}}}";
     private static final String REQUESTED = "{metadata: {annotations: {tepui.dev/created-by-request: first}}}";
 
