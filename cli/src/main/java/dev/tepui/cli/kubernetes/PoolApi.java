@@ -27,8 +27,6 @@ import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
  */
 public record PoolApi(URI endpoint, String region) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String UNSUPPORTED =
-            "The pool runs a release that does not support this command. Upgrade the pool.";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Exchanges a ServiceAccount token for temporary credentials. */
@@ -95,10 +93,6 @@ public record PoolApi(URI endpoint, String region) {
                 .build()) {
             HttpResponse<byte[]> response =
                     client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
-            // An earlier release rejects an unknown action of its token service in XML.
-            if (new String(response.body(), StandardCharsets.UTF_8).matches("(?s)<ErrorResponse.*InvalidAction.*")) {
-                throw new CommandException(UNSUPPORTED);
-            }
             JsonNode body = JSON.readTree(response.body());
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new CommandException(describeError(body, response.statusCode()));
@@ -110,9 +104,6 @@ public record PoolApi(URI endpoint, String region) {
     private static String describeError(JsonNode body, int status) {
         String type = body.path("__type").asText(body.path("code").asText("Status " + status));
         type = type.substring(type.indexOf('#') + 1);
-        if (type.equals("UnknownOperationException")) {
-            return UNSUPPORTED;
-        }
         return type + ": " + body.path("message").asText(body.path("Message").asText("the request failed"));
     }
 }
