@@ -31,8 +31,8 @@ import picocli.CommandLine.TypeConversionException;
             BackupCommand.class,
             RestoreCommand.class,
             KeptCommand.class,
-            PurgeCommand.class,
-            MigrateCommand.class,
+            Plugin.Purge.class,
+            Plugin.Migrate.class,
             VerifyCommand.class,
             ReplaceCommand.class,
             RecoverCommand.class,
@@ -160,4 +160,20 @@ public final class Plugin {
             return new String[] {text()};
         }
     }
+
+    /** Groups the commands for live migration. The parser rejects it without a subcommand. */
+    @Command(
+            name = "migrate",
+            description = "Prepares the live migration of a table from DynamoDB.",
+            synopsisSubcommandLabel = "COMMAND",
+            subcommands = MigratePlanCommand.class)
+    static final class Migrate {}
+
+    /** Groups the commands that delete kept data. The parser rejects it without a subcommand. */
+    @Command(
+            name = "purge",
+            description = "Deletes kept data now, so that its deletion can no longer be undone.",
+            synopsisSubcommandLabel = "COMMAND",
+            subcommands = {PurgeKeptCommand.OfTable.class, PurgeKeptCommand.OfBackup.class, PurgeVolumesCommand.class})
+    static final class Purge {}
 }

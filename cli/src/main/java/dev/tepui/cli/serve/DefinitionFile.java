@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.constructor.StandardConstructor;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -118,5 +120,33 @@ final class DefinitionFile {
 
     private static String text(Node node) {
         return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    /**
+     * Reads the short form of a CloudFormation function, such as {@code !Sub}, as its long form. An unknown function is
+     * an error only where a table needs its value.
+     */
+    private static final class ShortFormConstructor extends StandardConstructor {
+        ShortFormConstructor(LoadSettings settings) {
+            super(settings);
+        }
+
+        @Override
+        protected Optional<ConstructNode> findConstructorFor(Node tagged) {
+            String tag = tagged.getTag().getValue();
+            if (!tag.startsWith("!")) {
+                return super.findConstructorFor(tagged);
+            }
+            String longForm = (tag.equals("!Ref") || tag.equals("!Condition") ? "" : "Fn::") + tag.substring(1);
+            return Optional.of(node -> Map.of(longForm, argument(node)));
+        }
+
+        private Object argument(Node node) {
+            return switch (node) {
+                case SequenceNode list -> constructSequence(list);
+                case MappingNode map -> constructMapping(map);
+                default -> constructScalar((ScalarNode) node);
+            };
+        }
     }
 }

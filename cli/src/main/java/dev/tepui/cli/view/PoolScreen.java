@@ -1,9 +1,12 @@
 package dev.tepui.cli.view;
 
 import dev.tepui.cli.view.PoolView.Member;
+import dev.tepui.cli.view.PoolView.MigrationRow;
 import dev.tepui.cli.view.PoolView.Problem;
 import dev.tepui.cli.view.PoolView.Summary;
 import dev.tepui.cli.view.PoolView.TableRow;
+import dev.tepui.crd.v1alpha1.MigrationStatus;
+import dev.tepui.crd.v1alpha1.MigrationVerification;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,7 +25,7 @@ public final class PoolScreen {
             text.append('\n').append(tables(view.tables()));
         }
         if (!view.migrations().isEmpty()) {
-            text.append('\n').append(MigrationScreen.of(view.migrations()));
+            text.append('\n').append(migration(view.migrations()));
         }
         text.append('\n');
         view.incomplete().forEach(gap -> text.append("Incomplete: ").append(gap).append('\n'));
@@ -107,5 +110,42 @@ public final class PoolScreen {
                                 : row.earliestRestorableDateTime() + " to " + row.latestRestorableDateTime()));
         int omitted = tables.size() - TABLES_MAX;
         return table.text() + (omitted > 0 ? "(" + omitted + " more; --output json lists all tables)\n" : "");
+    }
+
+    /** Formats the live migrations of a pool as text. */
+    private static String migration(List<MigrationRow> migrations) {
+        TextTable table = new TextTable()
+                .row("MIGRATION", "SOURCE", "PHASE", "COPIED", "LAG", "REVERSE LAG", "LAST VERIFICATION");
+        for (MigrationRow row : migrations) {
+            MigrationStatus status = row.status();
+            table.row(
+                    row.table(),
+                    row.source(),
+                    status.phase(),
+                    copied(status),
+                    seconds(status.lagSeconds()),
+                    seconds(status.reverseLagSeconds()),
+                    verification(status.lastVerification()));
+        }
+        return table.text();
+    }
+
+    /** The total is the source's estimate, so it is shown only during the copy. */
+    private static Object copied(MigrationStatus status) {
+        return MigrationStatus.COPYING.equals(status.phase())
+                        && status.itemsCopied() != null
+                        && status.itemsTotal() != null
+                ? status.itemsCopied() + " of about " + status.itemsTotal()
+                : status.itemsCopied();
+    }
+
+    private static String seconds(Long seconds) {
+        return seconds == null ? null : seconds + " s";
+    }
+
+    private static String verification(MigrationVerification last) {
+        return last == null
+                ? null
+                : last.completionTime() + ": " + last.differences() + " differences, " + last.repaired() + " repaired";
     }
 }
