@@ -28,7 +28,8 @@ public final class AdminPort {
         Groups groups = pool.router();
         fences = new FenceAdmin(
                 tables, new FencingTokens(tables, groups), scheduler.machine().random());
-        states = new TableStates(groups, region, pool.clock(), tables::current, pool::isVectorBackfillPaused, scheduler);
+        states =
+                new TableStates(groups, region, pool.clock(), tables::current, pool::isVectorBackfillPaused, scheduler);
         routes.awaitVersion(pool.placements().supportedVersion()::isDone);
         fences.register(routes);
         new KeptAdmin(tables, groups, states, pool.clock(), fences).register(routes);

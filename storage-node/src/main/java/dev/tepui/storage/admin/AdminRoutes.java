@@ -1,16 +1,16 @@
 package dev.tepui.storage.admin;
 
-import dev.tepui.storage.pool.request.placement.Placements;
-import java.util.function.BooleanSupplier;
 import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.task.Stages;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -103,7 +103,8 @@ public final class AdminRoutes {
                     return CompletableFuture.completedFuture(notFormed());
                 }
                 if (route.need() == Need.SUPPORTED_VERSION && !hasSupportedVersion.getAsBoolean()) {
-                    return CompletableFuture.completedFuture(AdminResponse.error(503, "Unavailable", Placements.UNSUPPORTED_VERSION));
+                    return CompletableFuture.completedFuture(
+                            AdminResponse.error(503, "Unavailable", Placements.UNSUPPORTED_VERSION));
                 }
                 return isOfTenant
                         ? runForTenant(tenant.group(1), route, call, matcher)

@@ -28,7 +28,7 @@ public record FenceAdmin(Tables tables, FencingTokens tokens, RandomGenerator ra
                 request -> request.body(Bodies.FenceCheck.class).thenCompose(body -> check(request.account(), body)));
     }
 
-    /** Issues the token for one change.  */
+    /** Issues the token for one change. */
     CompletionStage<AdminResponse> issue() {
         return tokens.next().thenApply(token -> AdminResponse.json(200, new Bodies.FencingToken(token)));
     }

@@ -81,7 +81,8 @@ public record KeptAdmin(Tables tables, Groups groups, TableStates states, PoolTi
                 .thenCompose(catalogue -> {
                     if (!catalogue.supports(PoolFeature.UNDOABLE_DELETIONS)) {
                         return rejected(
-                                Reply.Rejected.Kind.RESOURCE_IN_USE, "Deleted tables and backups can be kept when all members of the pool have been upgraded");
+                                Reply.Rejected.Kind.RESOURCE_IN_USE,
+                                "Deleted tables and backups can be kept when all members of the pool have been upgraded");
                     }
                     if (body.kind() == KeptState.Kind.TABLE) {
                         String name = request.account().qualify(target);

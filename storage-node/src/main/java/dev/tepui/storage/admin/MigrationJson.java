@@ -30,8 +30,8 @@ public final class MigrationJson {
     private MigrationJson() {}
 
     /**
-     * Returns null if the body has no such member. The value null removes the migration,
-     * and <code>{"discardLateChanges": true}</code> removes it without waiting for late changes.
+     * Returns null if the body has no such member. The value null removes the migration, and <code>
+     * {"discardLateChanges": true}</code> removes it without waiting for late changes.
      *
      * @throws IllegalArgumentException with the reason
      */

@@ -76,7 +76,7 @@ public final class StatusSections {
                     "timeToLive",
                     new SweepSettings(current.sweeps().rate(), current.sweeps().paused()));
             status.put("quotas", quotas(current));
-status.put("provisioned", provisioned(current));
+            status.put("provisioned", provisioned(current));
         };
     }
 

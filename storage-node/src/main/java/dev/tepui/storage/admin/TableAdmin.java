@@ -107,8 +107,7 @@ public final class TableAdmin {
         declarations.check(definition, body, tables.current().tenants());
         definition = definition.withName(name);
         // With invalid policies, an existing table keeps its current ones and applies the other changes.
-        String rejection = PolicyJson.problem(
-                definition.options().policies(), true);
+        String rejection = PolicyJson.problem(definition.options().policies(), true);
         if (rejection != null && tables.current().get(name) == null) {
             return done(AdminResponse.error(400, "Validation", rejection));
         }

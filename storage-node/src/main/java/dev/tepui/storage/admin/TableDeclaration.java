@@ -23,7 +23,7 @@ public final class TableDeclaration {
     public TableDeclaration(String json, TableDefinitionJson definitions) {
         body = AdminJson.putTable(Buffer.buffer(json));
         definition = definitions.read(body.definition());
-        String problem = PolicyJson.problem(definition.options().policies(),  false);
+        String problem = PolicyJson.problem(definition.options().policies(), false);
         if (problem != null) {
             throw new IllegalArgumentException(problem);
         }

@@ -1,10 +1,5 @@
 package dev.tepui.storage.admin;
 
-import dev.tepui.storage.task.Stages;
-import java.util.stream.Stream;
-import java.util.Objects;
-import dev.tepui.storage.model.policy.PolicyException;
-import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.storage.background.delivery.Backlog;
@@ -15,6 +10,8 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
+import dev.tepui.storage.model.policy.Policy;
+import dev.tepui.storage.model.policy.PolicyException;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Consumers;
 import dev.tepui.storage.model.table.IndexDefinition;
@@ -30,10 +27,12 @@ import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.pool.request.protection.TenantSizes;
 import dev.tepui.storage.task.Batches;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +41,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds the table states of the admin API by adding data from the groups, such as statistics and backlogs, to the
@@ -65,10 +65,10 @@ public final class TableStates {
 
     private final List<Section> sections = new ArrayList<>();
     private final String region;
-private final PoolTime poolTime;
-private final Supplier<Catalogue> catalogue;
-private final BooleanSupplier isVectorMemoryLow;
-private final Timing timer;
+    private final PoolTime poolTime;
+    private final Supplier<Catalogue> catalogue;
+    private final BooleanSupplier isVectorMemoryLow;
+    private final Timing timer;
     private final Groups groups;
     private final TenantSizes sizes;
 
@@ -76,15 +76,20 @@ private final Timing timer;
      * @param catalogue the catalogue as known to this node
      * @param isVectorMemoryLow whether any member is low on vector memory, which pauses new vector indexes
      */
-    public TableStates(Groups groups, String region, PoolTime poolTime, Supplier<Catalogue> catalogue, BooleanSupplier isVectorMemoryLow, Timing timer) {
+    public TableStates(
+            Groups groups,
+            String region,
+            PoolTime poolTime,
+            Supplier<Catalogue> catalogue,
+            BooleanSupplier isVectorMemoryLow,
+            Timing timer) {
         this.region = region;
-this.poolTime = poolTime;
-this.catalogue = catalogue;
-this.isVectorMemoryLow = isVectorMemoryLow;
-this.timer = timer;
+        this.poolTime = poolTime;
+        this.catalogue = catalogue;
+        this.isVectorMemoryLow = isVectorMemoryLow;
+        this.timer = timer;
         this.groups = groups;
-        this.sizes = new TenantSizes(
-                catalogue, groups, () -> poolTime.timestampMillis());
+        this.sizes = new TenantSizes(catalogue, groups, () -> poolTime.timestampMillis());
     }
 
     /** Appends a section, before the admin port opens. */
@@ -138,8 +143,8 @@ this.timer = timer;
         CompletableFuture<TableExpiry> expiry =
                 TableExpiry.of(groups, table, now).toCompletableFuture();
         FeatureStates features = new FeatureStates();
-        CompletableFuture<?> reported = Stages.all(sections.stream()
-                .map(section -> section.addTo(features, table, known, now)));
+        CompletableFuture<?> reported =
+                Stages.all(sections.stream().map(section -> section.addTo(features, table, known, now)));
 
         CompletableFuture<TableState.Tenant> tenant =
                 tenant(table.account(), known).toCompletableFuture();
@@ -291,7 +296,8 @@ this.timer = timer;
 
         /** Returns null if there is nothing to report. */
         static TableState.Policies of(Table table, String rejectionOrNull) {
-            List<String> warnings = Stream.ofNullable(table.definition().options().policies())
+            List<String> warnings = Stream.ofNullable(
+                            table.definition().options().policies())
                     .flatMap(policies -> Stream.of(policies.table(), policies.stream()))
                     .filter(Objects::nonNull)
                     .flatMap(policy -> warnings(policy, table.name()).stream())
@@ -307,7 +313,8 @@ this.timer = timer;
             try {
                 return Policy.ofResource(policy).warnings(table);
             } catch (PolicyException unknown) {
-                return List.of("The policy denies all requests, because it cannot be evaluated: " + unknown.getMessage());
+                return List.of(
+                        "The policy denies all requests, because it cannot be evaluated: " + unknown.getMessage());
             }
         }
     }

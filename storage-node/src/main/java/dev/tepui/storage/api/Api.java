@@ -112,7 +112,11 @@ public final class Api {
         ConflictRetries conflicts = new ConflictRetries(
                 parts.scheduler(), parts.scheduler().machine().random());
         Transactions transactions = new Transactions(
-                pool.groups(), conflicts, parts.scheduler(), parts.scheduler().machine()::uuid, pool.clock(),
+                pool.groups(),
+                conflicts,
+                parts.scheduler(),
+                parts.scheduler().machine()::uuid,
+                pool.clock(),
                 parts.adaptation().storedTokens());
         Operations operations = new Operations(
                 model,

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
 import dev.tepui.storage.background.deletion.KeptExpiry;
 import dev.tepui.storage.background.deletion.KeptTableEvictor;
@@ -54,6 +53,7 @@ import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.control.catalogue.VersionCleanupStep;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Worker;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +123,7 @@ public final class BackgroundWork implements AutoCloseable {
             O observer,
             ObjIntConsumer<String> expired) {
         this.runner = runner;
-supportedVersion = pool.placements().supportedVersion();
+        supportedVersion = pool.placements().supportedVersion();
         Groups groups = pool.groups();
         Tables tables = pool.tables();
         deliveryThreads = runner.lane("delivery", DELIVERY_THREADS);
@@ -142,7 +142,7 @@ supportedVersion = pool.placements().supportedVersion();
                         pool::leads,
                         group -> RaftLeadership.of(pool.consensus(), group))));
         add(new ExpiryIndexer(groups, tables::current, pool::leads, runner));
-        add(new TimeMarker(groups, tables::current, pool::leads, pool.clock(),  runner));
+        add(new TimeMarker(groups, tables::current, pool::leads, pool.clock(), runner));
         transactionRecovery = add(new TransactionRecovery(groups, pool::leads, runner));
         add(new GroupRebalancer(groups, pool.placements(), pool.loads()::loads, pool::leads, runner));
         add(new GroupMover(
@@ -165,7 +165,13 @@ supportedVersion = pool.placements().supportedVersion();
                 pool.resourcePressure()::reserveBytes,
                 runner.machine().processors(),
                 runner));
-        versionUpgrader = new PoolVersionUpgrader(groups, pool.placements(), pool::leads, pool.self(), pool.consensus().messenger(), runner);
+        versionUpgrader = new PoolVersionUpgrader(
+                groups,
+                pool.placements(),
+                pool::leads,
+                pool.self(),
+                pool.consensus().messenger(),
+                runner);
         expirySweeping = add(new ExpirySweeper(
                 groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired));
         add(new VectorLoader(pool.vectors(), runner));
@@ -194,7 +200,8 @@ supportedVersion = pool.placements().supportedVersion();
                 new IndexCompletionStep(groups),
                 new TimeToLivePropagationStep(groups),
                 new VersionCleanupStep(groups)));
-releasingSteps.addAll(List.of(new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
+        releasingSteps.addAll(List.of(
+                new ReplacedTableReleaseStep(groups, catalogue, finalBackups, pool.clock(), hasObjectStore),
                 new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore)));
         TableStepRunner steps =
                 add(new TableStepRunner(tableSteps, catalogue, () -> pool.leadsWithTime(Replica.CATALOGUE), runner));
@@ -249,7 +256,8 @@ releasingSteps.addAll(List.of(new ReplacedTableReleaseStep(groups, catalogue, fi
     }
 
     /**
-     * Starts the task that raises the pool version. The others write formats that only the previous release and this one read, so they start when the pool has their version.
+     * Starts the task that raises the pool version. The others write formats that only the previous release and this
+     * one read, so they start when the pool has their version.
      *
      * @return completes when all tasks have started
      */
@@ -261,8 +269,8 @@ releasingSteps.addAll(List.of(new ReplacedTableReleaseStep(groups, catalogue, fi
     private synchronized void startWorkers() {
         if (!closed) {
             tableSteps.addAll(releasingSteps);
-crashGuard.start();
-workers.forEach(Worker::start);
+            crashGuard.start();
+            workers.forEach(Worker::start);
         }
     }
 
@@ -273,8 +281,7 @@ workers.forEach(Worker::start);
 
     /** Completes when the work that must precede a shutdown has ended. */
     public CompletionStage<Void> finish() {
-        return Stages.all(finalWork.stream()
-                .map(work -> work.finish().get()));
+        return Stages.all(finalWork.stream().map(work -> work.finish().get()));
     }
 
     /** Returns the threads on which changes are delivered. */
@@ -319,8 +326,8 @@ workers.forEach(Worker::start);
 
     @Override
     public synchronized void close() {
-closed = true;
-versionUpgrader.close();
+        closed = true;
+        versionUpgrader.close();
         workers.forEach(Worker::close);
         runner.close();
         crashGuard.close();

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature;
 
-import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -9,6 +8,7 @@ import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.metrics.TableScopedMetrics;
 import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import java.util.function.Consumer;
 
@@ -26,7 +26,7 @@ public record Core(
         PoolMember pool,
         BackgroundRunner runner,
         ObjectStores objectStores,
-Backups backups,
+        Backups backups,
         Provisioning provisioning,
         BackgroundWork work,
         Api api,

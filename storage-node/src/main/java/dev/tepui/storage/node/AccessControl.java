@@ -104,11 +104,7 @@ final class AccessControl {
                 roles.pool().tables()::latest,
                 roles.region(),
                 this::epochMillis);
-        StsEndpoint logins = new StsEndpoint(
-                file,
-                roles.tokenReviews(),
-                this::epochMillis,
-                authorizer.roles());
+        StsEndpoint logins = new StsEndpoint(file, roles.tokenReviews(), this::epochMillis, authorizer.roles());
         this.access = new AccessGate(
                 new AccessGate.Parts(
                         file,

@@ -1,8 +1,5 @@
 package dev.tepui.storage.node;
 
-import java.util.function.LongSupplier;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.consensus.Consensus;
@@ -47,8 +44,11 @@ import java.io.File;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.rocksdb.Statistics;
@@ -117,7 +117,7 @@ final class DataFiles implements Engines {
         try {
             return new RaftConsensus(
                     settings,
-                    new PoolIdentity(configuration.pool(), directory::poolId,  tls.members()),
+                    new PoolIdentity(configuration.pool(), directory::poolId, tls.members()),
                     directory.incidents());
         } catch (IllegalStateException notListening) {
             throw new PortException(notListening.getMessage() + " (Raft port)");
@@ -255,7 +255,9 @@ final class DataFiles implements Engines {
         closing.closeAll();
     }
 
-    /** Compares the store's index and filter blocks with the cache. It polls, because the store may wait for the disk. */
+    /**
+     * Compares the store's index and filter blocks with the cache. It polls, because the store may wait for the disk.
+     */
     private static final class IndexMemoryMeter {
         private static final long PERIOD_MILLIS = 60_000;
 
@@ -271,7 +273,10 @@ final class DataFiles implements Engines {
         PeriodicTask task(Scheduler scheduler) {
             Executor thread = scheduler.machine().waitingThreads("index-meter");
             return new PeriodicTask(
-                    "index-measuring", PERIOD_MILLIS, scheduler, () -> CompletableFuture.runAsync(this::measure, thread));
+                    "index-measuring",
+                    PERIOD_MILLIS,
+                    scheduler,
+                    () -> CompletableFuture.runAsync(this::measure, thread));
         }
 
         private void measure() {

@@ -31,9 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages encryption at rest on a node. It encrypts existing files, follows key
- * rotations, and reports to other members whether this node has keys. While some members have none, the data that they
- * read stays unencrypted.
+ * Manages encryption at rest on a node. It encrypts existing files, follows key rotations, and reports to other members
+ * whether this node has keys. While some members have none, the data that they read stays unencrypted.
  */
 final class FileEncryption implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileEncryption.class);

@@ -1,6 +1,5 @@
 package dev.tepui.storage.node;
 
-import java.util.stream.Stream;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.admin.AdminRoutes;
 import dev.tepui.storage.admin.AdminServer;
@@ -62,6 +61,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A storage node. Wires the components together and starts and stops them in order.
@@ -303,7 +303,8 @@ public final class Node implements AutoCloseable {
     }
 
     private int groupsLeft(Placement placement) {
-        return SplitPolicy.remainingForCells(placement) + RebalancePlanner.remainingMoves(placement, pool.loads().loads());
+        return SplitPolicy.remainingForCells(placement)
+                + RebalancePlanner.remainingMoves(placement, pool.loads().loads());
     }
 
     private Provisioning provisioning(OperatorConnection operatorOrNull) {
@@ -360,7 +361,9 @@ public final class Node implements AutoCloseable {
             membership.form(machine.uuid().toString());
         }
         membership
-                .complete().thenCompose(ignored -> working).thenCompose(ignored -> ports.openToRegions())
+                .complete()
+                .thenCompose(ignored -> working)
+                .thenCompose(ignored -> ports.openToRegions())
                 .thenCompose(ignored -> pool.awaitCatalogue())
                 .thenCompose(ignored -> extension.prepare())
                 .thenCompose(ignored -> ports.openToClients())
@@ -397,9 +400,10 @@ public final class Node implements AutoCloseable {
             return Readiness.not(stopping ? "stopping" : "draining");
         }
         if (!pool.placements().supportedVersion().isDone() && (readiness.ready() || readiness.lacksOnlyLeaders())) {
-return new Readiness(Stream.concat(readiness.reasons().stream(), Stream.of(Placements.UNSUPPORTED_VERSION)).toList());
-}
-if (readiness.ready() && !pool.vectors().areLoaded()) {
+            return new Readiness(Stream.concat(readiness.reasons().stream(), Stream.of(Placements.UNSUPPORTED_VERSION))
+                    .toList());
+        }
+        if (readiness.ready() && !pool.vectors().areLoaded()) {
             return Readiness.not("the vector indexes are still loading");
         }
         return readiness.ready() && (ports == null || !ports.isListening())

@@ -1,6 +1,5 @@
 package dev.tepui.storage.node;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.admin.AdminServer;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.api.connection.ClientServer;
@@ -10,6 +9,7 @@ import dev.tepui.storage.feature.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.metrics.ProcessMetrics;
 import dev.tepui.storage.mounted.tls.NodeTls;
+import dev.tepui.storage.task.Stages;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
@@ -148,8 +148,7 @@ final class SocketListeners implements Listeners {
     @Override
     public CompletionStage<Void> drain() {
         return (functions == null ? DONE : functions.drain())
-                .thenCompose(drained -> Stages.all(servers.all().stream()
-                        .map(server -> server.stop(API_DRAIN))));
+                .thenCompose(drained -> Stages.all(servers.all().stream().map(server -> server.stop(API_DRAIN))));
     }
 
     @Override

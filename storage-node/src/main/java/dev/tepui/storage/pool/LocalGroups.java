@@ -1,8 +1,5 @@
 package dev.tepui.storage.pool;
 
-import java.util.HashSet;
-import dev.tepui.storage.model.table.TableDefinition;
-import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.QuorumRecovery.StalledReplica;
 import dev.tepui.storage.group.consensus.Replica;
@@ -30,6 +27,8 @@ import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RecoveryPlan;
+import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.integrity.repair.RepairableGroups;
 import dev.tepui.storage.pool.member.membership.CatchUpTracker;
 import dev.tepui.storage.pool.member.membership.Readiness;
@@ -39,6 +38,7 @@ import dev.tepui.storage.pool.request.placement.LocalReplicas;
 import dev.tepui.storage.pool.request.placement.Placements;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +137,14 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
      * @param vectorMemory the vector memory that all groups share
      * @param nanos a monotonic clock
      */
-    LocalGroups(Store store, Consensus consensus, Placements placements, Member self, VectorMemory vectorMemory, Prefetcher prefetcher, LongSupplier nanos) {
+    LocalGroups(
+            Store store,
+            Consensus consensus,
+            Placements placements,
+            Member self,
+            VectorMemory vectorMemory,
+            Prefetcher prefetcher,
+            LongSupplier nanos) {
         this.nanos = nanos;
         this.store = store;
         this.consensus = consensus;

@@ -110,13 +110,26 @@ public final class PoolMember implements AutoCloseable {
         ThreadCounts threads = ThreadCounts.forCpus(machine.processors());
         Consensus consensus = parts.consensus();
         Placements placements = parts.placements();
-        locals = new LocalGroups(parts.store(), consensus, placements, parts.self(), parts.vectors.memory(), new Prefetcher(
+        locals = new LocalGroups(
+                parts.store(),
+                consensus,
+                placements,
+                parts.self(),
+                parts.vectors.memory(),
+                new Prefetcher(
                         newPool("prefetch", threads.smallReads(), Prefetcher.WAITING_MAX),
-                        new PrefetchClock(parts.scheduler())), parts.scheduler()::nowNanos);
+                        new PrefetchClock(parts.scheduler())),
+                parts.scheduler()::nowNanos);
         accounts = new TableAccounts(locals::catalogue);
         vectors = newVectors();
         router = newRouter(threads);
-        resourcePressure = new ResourcePressure(placements, parts.self(), consensus.messenger(), parts.scheduler(), parts.volume(), vectors::areNearlyFull);
+        resourcePressure = new ResourcePressure(
+                placements,
+                parts.self(),
+                consensus.messenger(),
+                parts.scheduler(),
+                parts.volume(),
+                vectors::areNearlyFull);
         groups = protectedGroups();
         supervision = new ReplicaSupervision(parts, locals, router);
         loads = new LoadReports(
@@ -203,7 +216,8 @@ public final class PoolMember implements AutoCloseable {
     }
 
     private LocalVectors newVectors() {
-        HnswCache cache = new HnswCache(parts.vectors().files(), () -> !resourcePressure().disk().nearlyLow());
+        HnswCache cache = new HnswCache(
+                parts.vectors().files(), () -> !resourcePressure().disk().nearlyLow());
         return new LocalVectors(parts.vectors().memory(), cache, locals::catalogue, locals::vectors);
     }
 
@@ -245,14 +259,19 @@ public final class PoolMember implements AutoCloseable {
 
     private CapacityCoordinatorClient capacityClient() {
         Consensus consensus = parts.consensus();
-        return new CapacityCoordinatorClient(() -> consensus
+        return new CapacityCoordinatorClient(
+                () -> consensus
                         .replica(Replica.CATALOGUE)
                         .flatMap(Replica::leader)
-                        .orElse(null), () -> consensus
+                        .orElse(null),
+                () -> consensus
                         .replica(Replica.CATALOGUE)
                         .filter(Replica::isLeader)
                         .map(replica -> replica.status().term())
-                        .orElse(0L), consensus.messenger(), parts.scheduler(), locals::catalogue);
+                        .orElse(0L),
+                consensus.messenger(),
+                parts.scheduler(),
+                locals::catalogue);
     }
 
     /** Dispatches the requests of other members. Subsystems outside this class register their own handlers here. */

@@ -1,6 +1,5 @@
 package dev.tepui.storage.task;
 
-import org.apache.commons.io.file.PathUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Operations on a directory with all its contents. */
 public final class DirectoryTrees {
@@ -27,7 +27,7 @@ public final class DirectoryTrees {
     /** Deletes a directory recursively, if it exists. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-PathUtils.deleteDirectory(directory);
-}
+            PathUtils.deleteDirectory(directory);
+        }
     }
 }

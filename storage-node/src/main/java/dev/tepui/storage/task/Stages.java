@@ -1,10 +1,10 @@
 package dev.tepui.storage.task;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /** Waits for asynchronous operations on threads that may block. */
 public final class Stages {
@@ -12,7 +12,8 @@ public final class Stages {
 
     /** Completes when all stages have, and fails then if one of them has failed. */
     public static CompletableFuture<Void> all(Stream<? extends CompletionStage<?>> stages) {
-        return CompletableFuture.allOf(stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(
+                stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
     }
 
     /** Returns the result of a stage, or throws its failure unwrapped. */

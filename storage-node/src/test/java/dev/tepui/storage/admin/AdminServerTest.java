@@ -162,7 +162,8 @@ class AdminServerTest {
         Groups groups = new StatisticsOnly();
         Backups backups = new Backups(groups, () -> "pool", false, () -> 3, FakePoolTime.of(() -> NOW_MILLIS), () -> 1);
         FenceAdmin fences = new FenceAdmin(tables, new FencingTokens(tables, groups), new Random(1));
-        TableStates states = FullTableStates.of(backups::unavailableReason, groups, FakePoolTime.of(() -> NOW_MILLIS), tables::current);
+        TableStates states = FullTableStates.of(
+                backups::unavailableReason, groups, FakePoolTime.of(() -> NOW_MILLIS), tables::current);
         TableDefinitionJson definitions = new TableDefinitionJson(ApiModel.load(TableDefinitionJson.OPERATIONS));
         fences.register(routes);
         new PlacementAdmin(tables, groups, () -> placement).register(routes, fences);

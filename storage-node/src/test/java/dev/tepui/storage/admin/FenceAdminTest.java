@@ -81,5 +81,4 @@ class FenceAdminTest {
         await(pool.raise(Fence.of("a request", 2)));
         assertThat(await(admin.check(Account.OWNER, first)).status()).isEqualTo(409);
     }
-
 }

@@ -77,5 +77,4 @@ class QuotaStatusTest {
                 .as("20 and 10 of the table, 5 and 5 of its index")
                 .isEqualTo(new JsonObject().put("readUnits", 25).put("writeUnits", 15));
     }
-
 }

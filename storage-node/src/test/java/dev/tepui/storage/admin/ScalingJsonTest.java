@@ -1,11 +1,11 @@
 package dev.tepui.storage.admin;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
@@ -52,7 +52,8 @@ class ScalingJsonTest {
             new Backups(
                     groups,
                     () -> "pool",
-                    false, () -> PoolVersion.PREVIOUS,
+                    false,
+                    () -> PoolVersion.PREVIOUS,
                     FakePoolTime.of(() -> NOW_MILLIS),
                     () -> 1),
             FullTableStates.of(() -> null, groups, FakePoolTime.of(() -> NOW_MILLIS), groups::catalogue),

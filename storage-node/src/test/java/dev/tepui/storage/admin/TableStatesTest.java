@@ -1,6 +1,5 @@
 package dev.tepui.storage.admin;
 
-import dev.tepui.storage.simulation.RealTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
@@ -35,6 +34,7 @@ import dev.tepui.storage.model.table.VectorIndex;
 import dev.tepui.storage.model.table.VectorIndex.DistanceFunction;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.simulation.RealTime;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,13 @@ class TableStatesTest {
     private static final Position NOW = new Position(7, 0);
 
     private final FakeGroups groups = new FakeGroups();
-    private final TableStates states = new TableStates(groups, "us-east-1", new FakePoolTime(OptionalLong::empty), () -> new Catalogue(0, Collections.emptySortedMap()), () -> true, new RealTime());
+    private final TableStates states = new TableStates(
+            groups,
+            "us-east-1",
+            new FakePoolTime(OptionalLong::empty),
+            () -> new Catalogue(0, Collections.emptySortedMap()),
+            () -> true,
+            new RealTime());
 
     @Test
     void shouldDescribeIndexesAsTheGoldenFile() throws Exception {

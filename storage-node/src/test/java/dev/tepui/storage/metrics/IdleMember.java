@@ -1,6 +1,5 @@
 package dev.tepui.storage.metrics;
 
-import dev.tepui.storage.model.identity.Account;
 import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -19,6 +18,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteStalls;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.metrics;
 
-import dev.tepui.storage.model.identity.Account;
 import static dev.tepui.storage.metrics.IdleMember.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -26,6 +25,7 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.TombstoneWatermark;
@@ -344,7 +344,8 @@ class MetricsTest {
     }
 
     private static Change change(long atMillis, Change.Cause cause) {
-        return new Change(new Position(1, 0), atMillis, Change.Kind.INSERT, cause, 7, new Bytes(new byte[] {1}), null, null, 0);
+        return new Change(
+                new Position(1, 0), atMillis, Change.Kind.INSERT, cause, 7, new Bytes(new byte[] {1}), null, null, 0);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.tepui.storage.metrics;
 
-import dev.tepui.storage.model.catalogue.Tenants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.scaling.ScalableDimension;
 import dev.tepui.storage.model.scaling.ScalableTarget;
 import dev.tepui.storage.model.scaling.Units;
@@ -51,7 +51,14 @@ class TableLimitMetricsTest {
     private void watch() {
         new TableLimitMetrics(() -> {
                     Catalogue now = server.pool().current();
-                    return new Catalogue(now.version(), now.tables()).withBackups(now.backups()).withJobs(now.jobs()).withScaling(scaling).withAttributeLists(now.attributeLists()).withPlacement(now.placement()).withPoolVersion(now.poolVersion()).withSettings(new Catalogue.Settings(now.sweeps(), now.quotas(), Tenants.NONE));
+                    return new Catalogue(now.version(), now.tables())
+                            .withBackups(now.backups())
+                            .withJobs(now.jobs())
+                            .withScaling(scaling)
+                            .withAttributeLists(now.attributeLists())
+                            .withPlacement(now.placement())
+                            .withPoolVersion(now.poolVersion())
+                            .withSettings(new Catalogue.Settings(now.sweeps(), now.quotas(), Tenants.NONE));
                 })
                 .register(registry);
     }

@@ -34,7 +34,14 @@ class LocalGroupsTest {
             });
 
     private final MemberList members = MemberList.parse("a/a0", 1);
-    private final LocalGroups groups = new LocalGroups(store, null, new Placements(Placement.initial(members, 1)), members.members().getFirst(), new VectorMemory(0), Prefetcher.NONE, System::nanoTime);
+    private final LocalGroups groups = new LocalGroups(
+            store,
+            null,
+            new Placements(Placement.initial(members, 1)),
+            members.members().getFirst(),
+            new VectorMemory(0),
+            Prefetcher.NONE,
+            System::nanoTime);
 
     /** Otherwise the reply would miss an item that the group has. */
     @Test

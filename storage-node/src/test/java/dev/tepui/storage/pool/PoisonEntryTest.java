@@ -163,8 +163,8 @@ class PoisonEntryTest {
         until(() -> {
             Replica leader = pool.leader(group).pool.consensus().replica(group).orElseThrow();
             IntStream.range(0, attempts)
-                    .mapToObj(attempt ->
-                            leader.propose(CommandCodec.encode(new Request(UUID.randomUUID(), 0, attempt, null, command))))
+                    .mapToObj(attempt -> leader.propose(
+                            CommandCodec.encode(new Request(UUID.randomUUID(), 0, attempt, null, command))))
                     .toList()
                     .getFirst()
                     .toCompletableFuture()

@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.background.comparison.ReplicaComparisons;
@@ -26,6 +25,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.pool.member.load.CpuUsage;
 import dev.tepui.storage.pool.member.membership.NodeDirectory;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.Placements;
 import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import dev.tepui.storage.simulation.LocalScheduler;

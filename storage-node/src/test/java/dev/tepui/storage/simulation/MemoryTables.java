@@ -1,8 +1,8 @@
 package dev.tepui.storage.simulation;
 
-import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.Placement;
@@ -50,7 +50,11 @@ public final class MemoryTables implements Tables {
 
     @Override
     public synchronized Catalogue current() {
-        return new Catalogue(number, new TreeMap<>(tables)).withScaling(new TreeMap<>(scaling)).withPlacement(placement).withPoolVersion(PoolVersion.FIRST).withSettings(new Catalogue.Settings(sweeps, quotas, Tenants.NONE));
+        return new Catalogue(number, new TreeMap<>(tables))
+                .withScaling(new TreeMap<>(scaling))
+                .withPlacement(placement)
+                .withPoolVersion(PoolVersion.FIRST)
+                .withSettings(new Catalogue.Settings(sweeps, quotas, Tenants.NONE));
     }
 
     @Override

@@ -83,8 +83,8 @@ final class BareReplicas implements AutoCloseable {
 
     /** Applies a command in a group. */
     Reply apply(int group, Command command) {
-        Request request =
-                new Request(UUID.randomUUID(), machines.get(group).applied().index(), 1_700_000_000_000L, null, command);
+        Request request = new Request(
+                UUID.randomUUID(), machines.get(group).applied().index(), 1_700_000_000_000L, null, command);
         return CommandCodec.decodeReply(((Replica.Applied) propose(group, CommandCodec.encode(request))).reply());
     }
 

@@ -60,7 +60,8 @@ class NewerDataTest {
 
     /** A request with a command that only a later version knows. */
     private static byte[] newerCommand() {
-        byte[] request = CommandCodec.encode(new Request(UUID.randomUUID(), 0, 1, null, new Command.FinishIndex(7, 17)));
+        byte[] request =
+                CommandCodec.encode(new Request(UUID.randomUUID(), 0, 1, null, new Command.FinishIndex(7, 17)));
         assertThat(request[KIND_AT]).isEqualTo((byte) 19);
         request[KIND_AT] = 77;
         return request;

@@ -102,11 +102,7 @@ public final class GrantCache {
     private volatile long unansweredAtMillis = RESPONDED;
 
     /** Loads the decisions that an earlier process of this node has stored. */
-    public GrantCache(
-            AccessReviews reviews,
-            PeerGrantExchange members,
-            Scheduler scheduler,
-            GrantCacheFile kept) {
+    public GrantCache(AccessReviews reviews, PeerGrantExchange members, Scheduler scheduler, GrantCacheFile kept) {
         this.reviews = reviews;
         this.members = members;
         this.scheduler = scheduler;
@@ -316,7 +312,7 @@ public final class GrantCache {
                     new Decision(responses.get(i), atMillis, atMillis),
                     (last, response) -> !last.allowed() && last.atMillis() > atMillis ? last : response);
         }
-        if (!revoked.isEmpty() ) {
+        if (!revoked.isEmpty()) {
             members.revoke(new PeerGrantExchange.Question(who.namespace(), who.name(), revoked));
         }
     }
@@ -345,7 +341,7 @@ public final class GrantCache {
         unansweredAtMillis = scheduler.nowMillis();
     }
 
-    /** The decisions that the next process needs.  */
+    /** The decisions that the next process needs. */
     private List<GrantCacheFile.StoredDecision> decisions() {
         long now = scheduler.nowMillis();
         return known.entrySet().stream()

@@ -93,7 +93,10 @@ public final class RequestPolicies {
         if (policy == null || isExempt(call, demand.action())) {
             return Verdict.SILENT;
         }
-        return ask(PolicyCache.OF_RESOURCES.get(policy), demand, demand.isForeignTo(call.caller().principal()));
+        return ask(
+                PolicyCache.OF_RESOURCES.get(policy),
+                demand,
+                demand.isForeignTo(call.caller().principal()));
     }
 
     /** The verdict of the caller's session policy; ALLOWED if there is none. */

@@ -1,10 +1,9 @@
 package dev.tepui.storage.api.access;
 
-import dev.tepui.storage.api.access.signature.Scope;
-import java.util.Objects;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.api.access.signature.RequestHead;
+import dev.tepui.storage.api.access.signature.Scope;
 import dev.tepui.storage.api.access.signature.Signatures;
 import dev.tepui.storage.api.access.signature.Signatures.Computed;
 import dev.tepui.storage.api.access.signature.Signatures.Signed;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -52,7 +52,10 @@ public final class SignatureAuthentication implements Authentication {
     private record Signer(String keyId, List<String> signedHeaders, Scope scope) {}
 
     /** By the header's text up to the signature. Only verified requests add one, so that invented keys evict none. */
-    private final Cache<String, Signer> signers = Caffeine.newBuilder().maximumSize(SIGNERS_MAX).executor(Runnable::run).build();
+    private final Cache<String, Signer> signers = Caffeine.newBuilder()
+            .maximumSize(SIGNERS_MAX)
+            .executor(Runnable::run)
+            .build();
 
     private final Supplier<AccessSettings> settings;
     private final Sessions sessions;
@@ -79,7 +82,10 @@ public final class SignatureAuthentication implements Authentication {
         String prefix = text.substring(0, Math.max(0, text.length() - HASH_DIGITS));
         String time = head.header("x-amz-date");
         Signer known = signers.getIfPresent(prefix);
-        if (known == null || time == null || !time.startsWith(known.scope().day()) || !known.scope().service().equals(service)) {
+        if (known == null
+                || time == null
+                || !time.startsWith(known.scope().day())
+                || !known.scope().service().equals(service)) {
             return parse(head, service, prefix);
         }
         SignatureTime.check(time, head.arrivedMillis().orElseGet(epochMillis));
@@ -94,8 +100,10 @@ public final class SignatureAuthentication implements Authentication {
         }
         String time = time(head, header);
         SignatureTime.check(time, head.arrivedMillis().orElseGet(epochMillis));
-        List<String> signedHeaders = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS).toLowerCase(Locale.ROOT).split(";"));
-checkSignedHeaders(head, signedHeaders);
+        List<String> signedHeaders = List.of(header.get(AuthorizationHeader.SIGNED_HEADERS)
+                .toLowerCase(Locale.ROOT)
+                .split(";"));
+        checkSignedHeaders(head, signedHeaders);
         if (!header.algorithm().equals(Signatures.ALGORITHM)) {
             throw incomplete("Unsupported AWS 'algorithm': '" + header.algorithm() + "' (only " + Signatures.ALGORITHM
                     + " for now). ");
@@ -151,7 +159,7 @@ checkSignedHeaders(head, signedHeaders);
         if (inQuery) {
             throw invalid("Signatures in the query string are not supported by this version of Tepui: send them in the"
                     + " HTTP header 'Authorization'.");
-}
+        }
     }
 
     /** Checks that all required parameters are present, and returns the signing time. */

@@ -37,7 +37,7 @@ public final class TableAccess {
     private final Map<String, IndexSchema> placedIndexes = new LinkedHashMap<>();
 
     /** {@code collectionMaxBytes} is the maximum size of an item collection. */
-    public TableAccess(Table table, long collectionMaxBytes,  CapacityAdmission admission) {
+    public TableAccess(Table table, long collectionMaxBytes, CapacityAdmission admission) {
         this.table = table;
         this.admission = admission;
         this.codec = KeyCodec.of(table);

@@ -48,10 +48,7 @@ public final class TableLookup {
      * @param collectionMaxBytes the maximum size of an item collection
      * @param admissions creates the admission control for a table
      */
-    public TableLookup(
-            Tables tables,
-            long collectionMaxBytes,
-            Function<Table, CapacityAdmission> admissions) {
+    public TableLookup(Tables tables, long collectionMaxBytes, Function<Table, CapacityAdmission> admissions) {
         this.tables = tables;
         this.collectionMaxBytes = collectionMaxBytes;
         this.admissions = admissions;

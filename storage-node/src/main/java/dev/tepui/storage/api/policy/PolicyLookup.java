@@ -79,5 +79,4 @@ record PolicyLookup(Tables tables) {
                 && latest != null
                 && latest.label().equals(label);
     }
-
 }

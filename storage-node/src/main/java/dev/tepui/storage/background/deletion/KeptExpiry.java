@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.deletion;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Kept;
@@ -8,6 +7,7 @@ import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,9 +22,8 @@ public final class KeptExpiry extends PeriodicWorker {
     private final PoolMember pool;
 
     public KeptExpiry(PoolMember pool, Scheduler scheduler) {
-super("kept-expiry", PERIOD_MILLIS, scheduler);
+        super("kept-expiry", PERIOD_MILLIS, scheduler);
         this.pool = pool;
-        
     }
 
     @Override

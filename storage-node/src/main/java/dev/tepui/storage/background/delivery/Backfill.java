@@ -18,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records a group's existing items in its change log for one consumer, one page at a time. */
-record Backfill(
-        Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer) {
+record Backfill(Groups groups, BackgroundBudget budget, Table table, int group, ChangeConsumer consumer) {
     private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);
     private static final int ITEMS_MAX = 1_000;
 
@@ -86,7 +85,8 @@ record Backfill(
     }
 
     private CompletionStage<Boolean> record(Bytes after, List<Bytes> places, Bytes through) {
-        Command record = new Command.RecordItems(table.number(), consumer.capture(), after, places, through, RECORDED_MAX_BYTES);
+        Command record =
+                new Command.RecordItems(table.number(), consumer.capture(), after, places, through, RECORDED_MAX_BYTES);
         return groups.write(group, record).thenAccept(Delivery::check).thenApply(recorded -> true);
     }
 }

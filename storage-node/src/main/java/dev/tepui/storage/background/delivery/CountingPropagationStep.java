@@ -66,8 +66,7 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
         }
 
         CompletableFuture<Void> run() {
-            return Stages.all(IntStream.range(0, step.groups.count())
-                    .mapToObj(group -> countIn(group)));
+            return Stages.all(IntStream.range(0, step.groups.count()).mapToObj(group -> countIn(group)));
         }
 
         /** An unavailable group must not keep the others from releasing their changes. */

@@ -97,8 +97,7 @@ final class Delivery {
     }
 
     /** Creates a delivery that starts at the position stored in the group. It is idle until {@link #wake}. */
-    Delivery(
-            DeliveryScheduler.Parts parts, Table table, Leadership term, ChangeConsumer consumer) {
+    Delivery(DeliveryScheduler.Parts parts, Table table, Leadership term, ChangeConsumer consumer) {
         this.parts = parts;
         this.table = table;
         this.term = term;

@@ -49,8 +49,7 @@ public final class DeliveryScheduler implements Worker {
             Supplier<Catalogue> catalogue,
             Function<Table, List<ChangeConsumer>> consumersOf,
             IntPredicate leads,
-            IntFunction<Leadership> terms) {
-    }
+            IntFunction<Leadership> terms) {}
 
     private record TableGroup(int table, int group) {}
 
@@ -169,8 +168,7 @@ public final class DeliveryScheduler implements Worker {
 
     private Delivery begin(Table table, Leadership term, ChangeConsumer consumer) {
         parts.observer().begun(table.name(), consumer);
-        return new Delivery(
-                parts, table, term, consumer);
+        return new Delivery(parts, table, term, consumer);
     }
 
     private void replace(Map<TableGroup, List<Delivery>> after) {

@@ -78,9 +78,9 @@ public final class CrashGuard {
             return CompletableFuture.completedFuture(null);
         }
         AttemptJournal.Entry crash = crashes.getFirst();
-        CompletionStage<?> reported =  parts.groups()
-                        .write(Replica.CATALOGUE, new Command.NoteCrash(crash.job(), crash.attempt()))
-                        .thenCompose(this::failIfLooping);
+        CompletionStage<?> reported = parts.groups()
+                .write(Replica.CATALOGUE, new Command.NoteCrash(crash.job(), crash.attempt()))
+                .thenCompose(this::failIfLooping);
         return reported.thenRun(() -> {
             LOG.warn(
                     "this member crashed during a job job={} part={}",

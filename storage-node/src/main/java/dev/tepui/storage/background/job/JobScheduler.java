@@ -50,8 +50,7 @@ public final class JobScheduler implements Worker {
             IntPredicate leads,
             PoolTime poolTime,
             BackgroundRunner runner,
-            BooleanSupplier needsSplit) {
-    }
+            BooleanSupplier needsSplit) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(JobScheduler.class);
     private static final long PERIOD_MILLIS = 250;

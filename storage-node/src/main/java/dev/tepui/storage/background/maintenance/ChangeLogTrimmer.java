@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
@@ -11,6 +10,7 @@ import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,7 +47,7 @@ public final class ChangeLogTrimmer extends PeriodicWorker.Polling {
             IntPredicate leads,
             Scheduler scheduler,
             Retention retention) {
-super("change-log-trimming", retention.periodMillis(), scheduler);
+        super("change-log-trimming", retention.periodMillis(), scheduler);
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
@@ -18,6 +17,7 @@ import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.admission.Costs;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.PeriodicWorker;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -69,13 +69,12 @@ public final class ExpiryIndexer extends PeriodicWorker {
      * @param leads whether this node leads a group
      */
     public ExpiryIndexer(Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, BackgroundRunner runner) {
-super("ttl-indexing", PERIOD_MILLIS, runner);
+        super("ttl-indexing", PERIOD_MILLIS, runner);
         this.groups = groups;
         this.budget = runner.budget();
         this.catalogue = catalogue;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.leads = leads;
-        
     }
 
     /** Processes one page of each incomplete table and group. */

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
@@ -15,6 +14,7 @@ import dev.tepui.storage.pool.request.admission.Costs;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.TokenBucket;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -114,7 +114,7 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
             BackgroundRunner runner,
             long collectionMaxBytes,
             ObjIntConsumer<String> deleted) {
-super("ttl-deletion", PERIOD_MILLIS, runner);
+        super("ttl-deletion", PERIOD_MILLIS, runner);
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
@@ -124,7 +124,6 @@ super("ttl-deletion", PERIOD_MILLIS, runner);
         this.deleted = deleted;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.budget = TokenBucket.empty(PERIOD_MILLIS, runner.nowMillis());
-        
     }
 
     /** Returns how long ago the oldest undeleted item expired, in the groups that this node leads. */

@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.GroupLoads;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.RebalancePlanner;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,12 +40,11 @@ public final class GroupRebalancer extends PeriodicWorker {
             Supplier<GroupLoads> loads,
             IntPredicate leads,
             Scheduler scheduler) {
-super("group-balancing", PERIOD_MILLIS, scheduler);
+        super("group-balancing", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placement = placement;
         this.loads = loads;
         this.leads = leads;
-        
     }
 
     @Override

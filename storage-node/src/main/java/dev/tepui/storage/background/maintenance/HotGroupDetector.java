@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.Placement.PlannedSplit;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class HotGroupDetector extends PeriodicWorker {
             LongSupplier reserveBytes,
             int cpus,
             Scheduler scheduler) {
-super("hot-group-detection", PERIOD_MILLIS, scheduler);
+        super("hot-group-detection", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placements = placements;
         this.replicas = replicas;
@@ -67,7 +67,6 @@ super("hot-group-detection", PERIOD_MILLIS, scheduler);
         this.reserveBytes = reserveBytes;
         this.cpus = cpus;
         this.scheduler = scheduler;
-        
     }
 
     @Override
@@ -95,7 +94,7 @@ super("hot-group-detection", PERIOD_MILLIS, scheduler);
 
     private Optional<PlannedSplit> splitIfNeeded(int group, double busy) {
         Placement placement = placements.get();
-        if (group >= placement.layout().count() ) {
+        if (group >= placement.layout().count()) {
             return Optional.empty();
         }
         GroupLoad load = new GroupLoad(busy, writtenHashes.apply(group));

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.Command;
@@ -11,6 +10,7 @@ import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.Placements;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class PoolVersionUpgrader extends PeriodicWorker {
             Member self,
             Messenger messenger,
             Scheduler scheduler) {
-super("pool-version-upgrade", PERIOD_MILLIS, scheduler);
+        super("pool-version-upgrade", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.placements = placements;
         this.leads = leads;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
@@ -11,6 +10,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.RecoveryEpoch;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.task.OperationalException;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ public final class RecoveryRepair extends PeriodicWorker {
 
     /** Creates the task; {@link #start} schedules it. */
     public RecoveryRepair(PoolMember pool, Scheduler scheduler) {
-super("recovery-repair", PERIOD_MILLIS, scheduler);
+        super("recovery-repair", PERIOD_MILLIS, scheduler);
         this.pool = pool;
         task.withLongRuns();
     }

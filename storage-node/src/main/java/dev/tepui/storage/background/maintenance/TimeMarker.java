@@ -39,11 +39,7 @@ public final class TimeMarker implements Worker {
 
     /** @param leads whether this node leads a group */
     public TimeMarker(
-            Groups groups,
-            Supplier<Catalogue> catalogue,
-            IntPredicate leads,
-            PoolTime poolTime,
-            Scheduler scheduler) {
+            Groups groups, Supplier<Catalogue> catalogue, IntPredicate leads, PoolTime poolTime, Scheduler scheduler) {
         this.groups = groups;
         this.leads = leads;
         this.poolTime = poolTime;
@@ -79,7 +75,7 @@ public final class TimeMarker implements Worker {
 
     private boolean refreshAndCheckEnabled() {
         archiving = hasArchives.get();
-        return archiving ;
+        return archiving;
     }
 
     /** Does not wait for the groups, so that one without quorum does not block the others. */

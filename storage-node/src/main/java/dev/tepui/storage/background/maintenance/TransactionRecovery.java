@@ -1,14 +1,14 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.task.Stages;
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.transaction.DecisionBroadcaster;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,12 +59,11 @@ public final class TransactionRecovery extends PeriodicWorker.Polling {
      * @param leads whether this node leads a group
      */
     public TransactionRecovery(Groups groups, IntPredicate leads, Scheduler scheduler) {
-super("transaction-recovery", PERIOD_MILLIS, scheduler);
+        super("transaction-recovery", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.finishing = new DecisionBroadcaster(groups, scheduler);
         this.leads = leads;
         this.scheduler = scheduler;
-        
     }
 
     /** Returns the number of transaction parts that this node has recovered since it started. */

@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.backup;
 
-import java.util.concurrent.CompletionStage;
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.storage.admin.AdminPort;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -23,7 +21,9 @@ import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.TableHoldGate;
 import dev.tepui.storage.pool.member.message.MessageKind;
+import dev.tepui.storage.task.PeriodicWorker;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**

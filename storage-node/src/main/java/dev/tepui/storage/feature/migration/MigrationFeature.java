@@ -27,7 +27,10 @@ public final class MigrationFeature {
                 .add(new MigrationWork(
                         pool,
                         core.runner(),
-                        sources, core.objectStores(), core.operations().model(), allowed));
+                        sources,
+                        core.objectStores(),
+                        core.operations().model(),
+                        allowed));
         core.work().addTableStep(new MigrationStep(pool.groups()));
         core.work()
                 .addConsumers(

@@ -48,12 +48,12 @@ public final class ScalingFeature {
     /** The section of a table's state. */
     public static CompletionStage<?> describe(
             FeatureStates states, Table table, Catalogue catalogue, OptionalLong now) {
-            List<ScalableTarget> targets = catalogue.scalingOf(table);
-            states.autoscaling = AdminJson.tree(out -> ScalingJson.write(out, targets));
-            states.scaledUnits = targets.stream()
-                    .map(target -> new TableState.ScaledUnits(
-                            target.of().index(), target.of().units().name()))
-                    .toList();
-return CompletableFuture.completedFuture(null);
+        List<ScalableTarget> targets = catalogue.scalingOf(table);
+        states.autoscaling = AdminJson.tree(out -> ScalingJson.write(out, targets));
+        states.scaledUnits = targets.stream()
+                .map(target -> new TableState.ScaledUnits(
+                        target.of().index(), target.of().units().name()))
+                .toList();
+        return CompletableFuture.completedFuture(null);
     }
 }

@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.scaling;
 
-import dev.tepui.storage.task.Stages;
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.scaling.DueAction;
@@ -17,7 +15,9 @@ import dev.tepui.storage.model.table.TableDefinition.Throughput;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.capacity.Consumption;
 import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -84,19 +84,18 @@ public final class TableAutoscaler extends PeriodicWorker {
             PoolTime poolTime,
             Supplier<UUID> ids,
             Scheduler scheduler) {
-super("table-autoscaling", PERIOD_MILLIS, scheduler);
+        super("table-autoscaling", PERIOD_MILLIS, scheduler);
         this.tables = tables;
         this.targets = targets;
         this.consumption = consumption;
         this.leads = leads;
         this.poolTime = poolTime;
         this.ids = ids;
-        
     }
 
     @Override
     protected CompletionStage<Void> round() {
-        if (!leads.getAsBoolean() ) {
+        if (!leads.getAsBoolean()) {
             due.clear();
             provisioned.clear();
             return CompletableFuture.completedFuture(null);

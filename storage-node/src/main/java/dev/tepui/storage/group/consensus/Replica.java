@@ -34,8 +34,7 @@ public interface Replica {
      *
      * @param quorumWaitNanos the time in which the entry has waited only for other members
      */
-    record Applied(long index, byte[] reply, long quorumWaitNanos) implements Outcome {
-    }
+    record Applied(long index, byte[] reply, long quorumWaitNanos) implements Outcome {}
 
     /** Certainly not in the log and never will be by this attempt; {@code reason} is for logs. */
     record Rejected(String reason) implements Outcome {}

@@ -1,7 +1,7 @@
 package dev.tepui.storage.group.encryption;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.group.store.StoreException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -48,7 +48,10 @@ public final class DataKey {
     private final byte[] secret;
     private final byte[] start = random(START_BYTES);
     private final SecretKeySpec current;
-    private final Cache<ByteBuffer, SecretKeySpec> earlier = Caffeine.newBuilder().maximumSize(EARLIER_MAX).executor(Runnable::run).build();
+    private final Cache<ByteBuffer, SecretKeySpec> earlier = Caffeine.newBuilder()
+            .maximumSize(EARLIER_MAX)
+            .executor(Runnable::run)
+            .build();
     private final AtomicLong numbers = new AtomicLong();
 
     DataKey(String name, byte[] secret) {
@@ -127,7 +130,7 @@ public final class DataKey {
             return current;
         }
         ByteBuffer other = ByteBuffer.wrap(Arrays.copyOfRange(sealed, 1, 1 + START_BYTES));
-return earlier.get(other, bytes -> Aes.key(secret, bytes.array()));
+        return earlier.get(other, bytes -> Aes.key(secret, bytes.array()));
     }
 
     private static byte[] nonce(byte[] sealed) {

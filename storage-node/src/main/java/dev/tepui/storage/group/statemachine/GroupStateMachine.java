@@ -1,21 +1,21 @@
 package dev.tepui.storage.group.statemachine;
 
-import dev.tepui.storage.group.store.PrefetchedItems;
-import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
-import dev.tepui.storage.group.statemachine.retry.RequestFilter;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.StateExport;
 import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
+import dev.tepui.storage.group.statemachine.retry.RequestFilter;
 import dev.tepui.storage.group.statemachine.state.AppliedPosition;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
 import dev.tepui.storage.group.statemachine.state.Overlay;
 import dev.tepui.storage.group.statemachine.state.PointView;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.statemachine.state.TableStatistics;
+import dev.tepui.storage.group.statemachine.transaction.OpenTransactions;
 import dev.tepui.storage.group.statemachine.transaction.TransactionTransition;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.LargeItemPermits;
+import dev.tepui.storage.group.store.PrefetchedItems;
 import dev.tepui.storage.group.store.Prefetcher;
 import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.Store;
@@ -500,7 +500,8 @@ public final class GroupStateMachine implements StateMachine {
     }
 
     /** The store as a group's applying thread sees it. It serves the lookups that every write makes from memory. */
-    private record CachedState(OpenTransactions transactions, RequestFilter requests, PrefetchedItems items) implements PointView {
+    private record CachedState(OpenTransactions transactions, RequestFilter requests, PrefetchedItems items)
+            implements PointView {
         /** Loads the state. Every later change of it must be reported to {@link #written}. */
         CachedState(Store store, int group, PrefetchedItems items) {
             this(new OpenTransactions(store, group), new RequestFilter(store, group), items);
@@ -520,7 +521,8 @@ public final class GroupStateMachine implements StateMachine {
     }
 
     /** The state as one log entry sees it. The entry waits for permits before it reads or buffers large values. */
-    private record PermittedView(PointView state, LargeItemPermits.Use permits, RecentItemSizes sizes) implements PointView {
+    private record PermittedView(PointView state, LargeItemPermits.Use permits, RecentItemSizes sizes)
+            implements PointView {
 
         @Override
         public byte[] get(Family family, byte[] key) {

@@ -1,8 +1,5 @@
 package dev.tepui.storage.group.statemachine;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
-import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.group.statemachine.catalogue.CatalogueRecords;
 import dev.tepui.storage.group.statemachine.catalogue.MigrationTransition;
 import dev.tepui.storage.group.statemachine.item.ChangeTransition;
@@ -27,6 +24,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Transaction;
+import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
@@ -38,6 +36,8 @@ import dev.tepui.storage.model.pool.GroupLayout.Split;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Serves one group's reads from a view of its state. Pure and thread-safe; blocks if the view does. */

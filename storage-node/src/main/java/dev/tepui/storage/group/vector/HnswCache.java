@@ -136,7 +136,7 @@ public final class HnswCache {
     private void save(ResidentIndex index) throws IOException {
         for (HnswIndex graph : index.rows.graphs()) {
             boolean isSaved = graph.file != null && names.contains(graph.file);
-            if (index.restored && !isSaved  && maySave.getAsBoolean()) {
+            if (index.restored && !isSaved && maySave.getAsBoolean()) {
                 byte[] content = graph.toSaved().encode();
                 // Otherwise the fingerprints are incomplete.
                 if (index.isLoaded()) {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.model.catalogue;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolFeature;
@@ -14,6 +13,7 @@ import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,14 +52,27 @@ public record Catalogue(
         int poolVersion,
         Takeover takeover,
         SortedMap<String, Table> hidden,
-        SortedMap<String, Kept> kept) implements CatalogueBuilder.With {
+        SortedMap<String, Kept> kept)
+        implements CatalogueBuilder.With {
 
     /** What the StoragePool specifies. */
     public record Settings(SweepSettings sweeps, Quotas quotas, Tenants tenants) {}
 
     /** A catalogue of the first pool version that has only tables. */
     public Catalogue(long version, SortedMap<String, Table> tables) {
-        this(version, tables, Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap(), new Settings(SweepSettings.STANDARD, Quotas.UNLIMITED, Tenants.NONE), AttributeListRegistry.NONE, null, PoolVersion.FIRST, Takeover.NONE, Collections.emptySortedMap(), Collections.emptySortedMap());
+        this(
+                version,
+                tables,
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                new Settings(SweepSettings.STANDARD, Quotas.UNLIMITED, Tenants.NONE),
+                AttributeListRegistry.NONE,
+                null,
+                PoolVersion.FIRST,
+                Takeover.NONE,
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap());
     }
 
     public SweepSettings sweeps() {

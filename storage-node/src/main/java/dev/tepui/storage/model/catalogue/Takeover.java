@@ -44,10 +44,12 @@ public record Takeover(
 
     /**
      * Returns the takeover state of a catalogue. If none is stored, only a pool without tables has to search for
-     * predecessors: other pools were upgraded or got their object store later. 
+     * predecessors: other pools were upgraded or got their object store later.
      */
     public static Takeover of(Catalogue catalogue) {
-        return catalogue.takeover().revision() > 0 || catalogue.tables().isEmpty() ? catalogue.takeover() : NONE.found(List.of(), List.of());
+        return catalogue.takeover().revision() > 0 || catalogue.tables().isEmpty()
+                ? catalogue.takeover()
+                : NONE.found(List.of(), List.of());
     }
 
     /** Whether the backups of all predecessors are in the catalogue. */

@@ -23,7 +23,7 @@ public record Attempt(UUID request, int number, Fence fence, boolean retriesReje
 
     /** The attempt as it is sent to a group. Old logs also have fenced attempts that do not retry a rejection. */
     public static Attempt toSend(Attempt attemptOrNull) {
-        return fenceOf(attemptOrNull) != null 
+        return fenceOf(attemptOrNull) != null
                 ? new Attempt(attemptOrNull.request, attemptOrNull.number, attemptOrNull.fence, true)
                 : attemptOrNull;
     }

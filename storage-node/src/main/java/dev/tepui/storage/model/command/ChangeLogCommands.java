@@ -28,8 +28,7 @@ public sealed interface ChangeLogCommands permits Command {
      *     regions. From pool version 6
      */
     record CaptureTable(int table, long version, List<Capture.Spec> wishes, VersioningSettings stamping)
-            implements OfChangeLog {
-    }
+            implements OfChangeLog {}
 
     /** Trims a table's change log up to a position. */
     record TrimChanges(int table, Position upTo) implements OfChangeLog {}
@@ -62,7 +61,6 @@ public sealed interface ChangeLogCommands permits Command {
 
         /** The only size before pool version 14. */
         public static final int UNLIMITED = Integer.MAX_VALUE;
-
     }
 
     /**

@@ -29,8 +29,7 @@ public sealed interface ExpiryCommands permits Command {
      *     support this field
      */
     record IndexExpiries(int table, long version, List<Bytes> positions, Bytes through, Bytes after)
-            implements OfExpiry {
-    }
+            implements OfExpiry {}
 
     /**
      * Deletes expired items.

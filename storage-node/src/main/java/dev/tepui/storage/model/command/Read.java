@@ -75,7 +75,8 @@ public sealed interface Read {
     record TryTransaction(Transaction transaction, List<Command.OfItem> actions) implements Read {}
 
     /**
-     * Reads the use of a token, if it has been claimed in this group, for a transaction that is about to use it. Otherwise returns the coordinators of other recent attempts with it.
+     * Reads the use of a token, if it has been claimed in this group, for a transaction that is about to use it.
+     * Otherwise returns the coordinators of other recent attempts with it.
      *
      * @param coordinator the group that would commit the transaction
      */

@@ -121,8 +121,7 @@ public sealed interface ReadReply {
      * @param participants all participants
      * @param afterMillis see {@link Command.FinishTransaction}
      */
-    record Commitment(UUID transaction, List<Integer> participants, long afterMillis) {
-    }
+    record Commitment(UUID transaction, List<Integer> participants, long afterMillis) {}
 
     /**
      * The result of {@link Read.GetInventory}.
@@ -198,8 +197,7 @@ public sealed interface ReadReply {
      *     item exists
      * @param digest the digest of the item, see {@link ContentDigest}
      */
-    record StampedPlace(Bytes place, VersionTimestamp stamp, long deletedMillis, long digest) {
-    }
+    record StampedPlace(Bytes place, VersionTimestamp stamp, long deletedMillis, long digest) {}
 
     /** See {@link Read.GetArchives}. */
     record ArchivesAre(List<ArchiveProgress> archives) implements ReadReply {

@@ -13,5 +13,4 @@ import java.util.UUID;
  * @param attempt the attempt of the originating client, which may retry through another node; null if there is no
  *     client
  */
-public record Request(UUID id, long baseIndex, long atMillis, Attempt attempt, Command command) {
-}
+public record Request(UUID id, long baseIndex, long atMillis, Attempt attempt, Command command) {}

@@ -1,6 +1,5 @@
 package dev.tepui.storage.model.expression;
 
-import java.util.Collection;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.InvalidNumberException;
@@ -8,6 +7,7 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.item.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;

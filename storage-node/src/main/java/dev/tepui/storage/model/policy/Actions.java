@@ -29,6 +29,6 @@ final class Actions {
     private Actions() {}
 
     static boolean matchesAny(Pattern pattern) {
-return ALL.stream().anyMatch(action -> pattern.matches(SERVICE + action, true, null));
+        return ALL.stream().anyMatch(action -> pattern.matches(SERVICE + action, true, null));
     }
 }

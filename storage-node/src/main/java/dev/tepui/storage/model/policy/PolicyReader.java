@@ -101,8 +101,8 @@ final class PolicyReader {
             return pattern;
         }
         if (!Actions.matchesAny(pattern)) {
-throw new PolicyException("\"" + text + "\" is not a DynamoDB action");
-}
+            throw new PolicyException("\"" + text + "\" is not a DynamoDB action");
+        }
         return pattern;
     }
 

@@ -23,5 +23,4 @@ public enum PoolFeature {
     public boolean isIn(int poolVersion) {
         return poolVersion >= SINCE;
     }
-
 }

@@ -20,12 +20,10 @@ public sealed interface AntiEntropyQuery {
      * @param beforeMillis only items with an earlier version timestamp are included
      * @param after the start of the page, from the previous response; null for the first page
      */
-    record Sum(String table, String tableId, long beforeMillis, Bytes after)
-            implements AntiEntropyQuery {}
+    record Sum(String table, String tableId, long beforeMillis, Bytes after) implements AntiEntropyQuery {}
 
     /** Asks which of these item versions the receiving region is missing, or has with other content. */
-    record Find(String table, String tableId, List<ItemVersionSummary> items)
-            implements AntiEntropyQuery {}
+    record Find(String table, String tableId, List<ItemVersionSummary> items) implements AntiEntropyQuery {}
 
     /** The response to a query. */
     sealed interface Response {}

@@ -1,11 +1,11 @@
 package dev.tepui.storage.model.table;
 
-import dev.tepui.storage.model.table.TableIndex.Status;
 import dev.tepui.storage.model.table.TableChange.IndexChange;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
 import dev.tepui.storage.model.table.TableDefinition.BillingMode;
 import dev.tepui.storage.model.table.TableDefinition.GlobalIndex;
 import dev.tepui.storage.model.table.TableDefinition.Throughput;
+import dev.tepui.storage.model.table.TableIndex.Status;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -186,8 +186,8 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
         /** Returns the reason to reject a new index whose name is unused, or null. */
         ChangeRejection ofCreation() {
             return after.vectorIndexes().size() > VectorIndex.PER_TABLE_MAX
-                    ? ChangeRejection.limit(
-                            "Number of vector secondary indexes exceeds per-table limit of " + VectorIndex.PER_TABLE_MAX)
+                    ? ChangeRejection.limit("Number of vector secondary indexes exceeds per-table limit of "
+                            + VectorIndex.PER_TABLE_MAX)
                     : null;
         }
 

@@ -96,7 +96,10 @@ public final class SettingsMerge {
         return taken;
     }
 
-    /** Regions and rejections identify settings by this timestamp, so a combination that neither side had needs one that is later than both. */
+    /**
+     * Regions and rejections identify settings by this timestamp, so a combination that neither side had needs one that
+     * is later than both.
+     */
     private static VersionTimestamp overallStamp(
             Settings own, Settings theirs, SharedSettings wanted, SettingVersions versions, String here) {
         Settings last = theirs.stamp().isLaterThan(own.stamp()) ? theirs : own;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.mounted.tls;
 
-import java.security.spec.KeySpec;
 import io.vertx.core.net.impl.pkcs1.PrivateKeyParser;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 public record TlsCredential(PrivateKey key, X509Certificate[] chain) {
     private static final Pattern KEY = Pattern.compile(
             "-----BEGIN ((?:RSA |EC )?)PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END \\1PRIVATE KEY-----");
-
 
     /** Parses a PEM certificate chain and key. */
     static TlsCredential of(byte[] certificates, byte[] key) throws GeneralSecurityException {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.node.standalone;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.admin.TableDeclaration;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.registry.Operations;
@@ -12,6 +11,7 @@ import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.wire.error.ApiError;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,9 +60,7 @@ final class DeclaredTables {
         List<DeclaredTable> absent = declarations.keySet().stream()
                 .filter(table -> tables.current().get(declarations.get(table).name()) == null)
                 .toList();
-        Stages.all(declarations.keySet().stream()
-                        .map(table -> apply(table)))
-                .join();
+        Stages.all(declarations.keySet().stream().map(table -> apply(table))).join();
         absent.forEach(this::putItems);
     }
 

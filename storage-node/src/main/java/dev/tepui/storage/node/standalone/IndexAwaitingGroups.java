@@ -1,7 +1,5 @@
 package dev.tepui.storage.node.standalone;
 
-import dev.tepui.storage.pool.request.placement.ForwardingGroups;
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
@@ -9,7 +7,9 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,5 @@
 package dev.tepui.storage.node.standalone;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import dev.tepui.storage.pool.request.capacity.TableCapacity;
-import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.feature.sink.destination.Destination;
 import dev.tepui.storage.feature.sink.destination.SendOutcome;
@@ -11,10 +7,12 @@ import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.scaling.Units;
 import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.provisioning.Provisioning;
 import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.capacity.TableCapacity;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns a node into the standalone server. Startup and resets run in order on one blocking thread. */
 final class StandaloneExtension implements NodeExtension {

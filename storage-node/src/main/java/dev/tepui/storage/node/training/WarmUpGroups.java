@@ -1,9 +1,9 @@
 package dev.tepui.storage.node.training;
 
-import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
@@ -27,5 +27,4 @@ record WarmUpGroups(Groups groups) implements ForwardingGroups {
     public Groups timedBy(Timeline request) {
         return new WarmUpGroups(groups.timedBy(request));
     }
-
 }

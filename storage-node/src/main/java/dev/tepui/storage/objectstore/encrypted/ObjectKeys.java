@@ -62,7 +62,7 @@ public final class ObjectKeys {
      */
     Optional<NamedKey> forWriting() {
         Optional<String> id = pool.get();
-        if (id.isEmpty()  || !ring.canOthersRead()) {
+        if (id.isEmpty() || !ring.canOthersRead()) {
             return Optional.empty();
         }
         if (own == null) {
@@ -126,7 +126,7 @@ public final class ObjectKeys {
     public void refresh() {
         String now = ring.poolKeys();
         Optional<String> id = pool.get();
-        if (id.isEmpty()  || now.equals(protectedBy)) {
+        if (id.isEmpty() || now.equals(protectedBy)) {
             return;
         }
         for (StoredKey key : StoredKey.list(store, DIRECTORY)) {

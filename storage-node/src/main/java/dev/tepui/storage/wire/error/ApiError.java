@@ -382,5 +382,4 @@ public final class ApiError extends RuntimeException {
     public static ApiError outcomeUnknown(String message) {
         return new ApiError(Type.OUTCOME_UNKNOWN, message);
     }
-
 }

@@ -62,7 +62,7 @@ public final class PolicyJson {
     }
 
     /** Returns why the policies are invalid ; null if they are valid or absent. */
-    public static String problem(ResourcePolicies policiesOrNull,  boolean areEnforced) {
+    public static String problem(ResourcePolicies policiesOrNull, boolean areEnforced) {
         if (policiesOrNull == null) {
             return null;
         }

@@ -180,8 +180,8 @@ final class ValidationMessages {
     }
 
     /**
-     * The order in which DynamoDB's error messages list the values of an enum. Enums without an entry here use the model's
-     * order.
+     * The order in which DynamoDB's error messages list the values of an enum. Enums without an entry here use the
+     * model's order.
      */
     private static final class Enumerations {
         private static final Map<String, List<String>> OLDER = Map.of(
@@ -198,9 +198,12 @@ final class ValidationMessages {
 
         private Enumerations() {}
 
-        /** Returns the older parser's constraint text for {@code shape}, which the newer one also uses for most enums. */
+        /**
+         * Returns the older parser's constraint text for {@code shape}, which the newer one also uses for most enums.
+         */
         static String constraint(Shape shape) {
-            return constraint(OLDER.getOrDefault(shape.name(), shape.constraints().enumeration()));
+            return constraint(
+                    OLDER.getOrDefault(shape.name(), shape.constraints().enumeration()));
         }
 
         /** Returns the newer parser's replacement for value, member and constraint; null if it reports all three. */

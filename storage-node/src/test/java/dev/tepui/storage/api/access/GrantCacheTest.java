@@ -65,7 +65,11 @@ class GrantCacheTest {
                         .toList();
             });
         };
-        return new GrantCache(operator, new PeerGrantExchange(() -> List.copyOf(others.keySet()), new MemberMessages()), time, new GrantCacheFile(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run));
+        return new GrantCache(
+                operator,
+                new PeerGrantExchange(() -> List.copyOf(others.keySet()), new MemberMessages()),
+                time,
+                new GrantCacheFile(directory.resolve(file), () -> EPOCH + time.nowMillis(), time, Runnable::run));
     }
 
     /** Delivers messages between members immediately. */

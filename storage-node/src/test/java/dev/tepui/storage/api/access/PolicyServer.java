@@ -100,7 +100,11 @@ final class PolicyServer implements AutoCloseable {
 
     void useRoles(AccessReviews reviews) {
         VirtualTime time = new VirtualTime();
-        GrantCache rights = new GrantCache(reviews, new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
+        GrantCache rights = new GrantCache(
+                reviews,
+                new PeerGrantExchange(List::of, null),
+                time,
+                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         permissions =
                 new RequestAuthorizer(rights, server.pool()::current, server.pool()::latest, "us-east-1", () -> 1);
     }

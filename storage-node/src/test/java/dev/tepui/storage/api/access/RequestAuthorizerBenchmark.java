@@ -42,7 +42,11 @@ public class RequestAuthorizerBenchmark {
         VirtualTime time = new VirtualTime();
         AccessReviews operator = (user, grants) -> CompletableFuture.completedFuture(List.of(true));
         Catalogue catalogue = Requests.catalogue(null);
-        GrantCache rights = new GrantCache(operator, new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("none"), () -> 0, time, task -> {}));
+        GrantCache rights = new GrantCache(
+                operator,
+                new PeerGrantExchange(List::of, null),
+                time,
+                new GrantCacheFile(Path.of("none"), () -> 0, time, task -> {}));
         return new RequestAuthorizer(rights, () -> catalogue, () -> null, "us-east-1", () -> 0);
     }
 

@@ -38,7 +38,11 @@ class RequestAuthorizerTest {
     private Catalogue catalogue = Requests.catalogue(null);
 
     private RequestAuthorizer permissions() {
-        GrantCache rights = new GrantCache((user, grants) -> operator.ask(user, grants), new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
+        GrantCache rights = new GrantCache(
+                (user, grants) -> operator.ask(user, grants),
+                new PeerGrantExchange(List::of, null),
+                time,
+                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         return new RequestAuthorizer(
                 rights, () -> catalogue, () -> CompletableFuture.completedFuture(catalogue), "us-east-1", () -> 1);
     }

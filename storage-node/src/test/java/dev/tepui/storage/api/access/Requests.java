@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.access;
 
-import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.insights.InsightsOperations;
@@ -14,6 +13,7 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.request.Dispatcher;
 import dev.tepui.storage.feature.partiql.PartiQlFeature;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
 import dev.tepui.storage.model.item.ItemSize;
@@ -64,7 +64,8 @@ final class Requests {
         InMemoryPool pool = new InMemoryPool();
         Operations all = TestOperations.of(MODEL, pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES));
         all.add(InsightsOperations.of(pool, pool, null));
-        Dispatcher operations = new Dispatcher(all, TableUsageObserver.NONE, new Admission(new VirtualTime(), 1, () -> -1, table -> Account.OWNER));
+        Dispatcher operations = new Dispatcher(
+                all, TableUsageObserver.NONE, new Admission(new VirtualTime(), 1, () -> -1, table -> Account.OWNER));
         operations
                 .named("CreateTable")
                 .operation()

@@ -45,13 +45,21 @@ final class RoleServer implements AutoCloseable {
 
     RoleServer() {
         set(Mode.REQUIRED);
-        GrantCache rights = new GrantCache((user, grants) -> CompletableFuture.completedFuture(grants.stream()
+        GrantCache rights = new GrantCache(
+                (user, grants) -> CompletableFuture.completedFuture(grants.stream()
                         .map(grant -> granted.contains(user.replace("system:serviceaccount:", "") + " "
                                 + grant.right().verb() + " " + grant.table()))
-                        .toList()), new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
+                        .toList()),
+                new PeerGrantExchange(List::of, null),
+                time,
+                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         var authorizer = new RequestAuthorizer(
                 rights, () -> server.pool().current(), () -> server.pool().latest(), "us-east-1", this::now);
-        var logins = new StsEndpoint(() -> settings, token -> CompletableFuture.completedFuture(validTokens.contains(token)), this::now, authorizer.roles());
+        var logins = new StsEndpoint(
+                () -> settings,
+                token -> CompletableFuture.completedFuture(validTokens.contains(token)),
+                this::now,
+                authorizer.roles());
         var parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), this::now),

@@ -57,7 +57,8 @@ public final class AuthenticatingServer implements AutoCloseable {
 
     AuthenticatingServer(ApiServerConfig config) {
         set(Mode.REQUIRED);
-        StsEndpoint logins = new StsEndpoint(() -> settings, TokenReviews.NONE, NOW::toEpochMilli, namespace -> Account.OWNER);
+        StsEndpoint logins =
+                new StsEndpoint(() -> settings, TokenReviews.NONE, NOW::toEpochMilli, namespace -> Account.OWNER);
         AccessGate.Parts parts = new AccessGate.Parts(
                 () -> settings,
                 new SignatureAuthentication(() -> settings, logins.sessions(), NOW::toEpochMilli),

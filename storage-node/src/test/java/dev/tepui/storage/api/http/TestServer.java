@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.http;
 
-import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +34,7 @@ import dev.tepui.storage.feature.scaling.ScalingOperations;
 import dev.tepui.storage.feature.stream.StreamOperations;
 import dev.tepui.storage.feature.stream.StreamRetention;
 import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;

@@ -251,7 +251,7 @@ class BatchOperationsTest {
     private static CompletionStage<Operation.ResponseBody> start(Operations operations, String operation, String body) {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         Operations.Entry entry = operations.named(operation);
-return entry.operation().handle(TestOperations.call(entry, json));
+        return entry.operation().handle(TestOperations.call(entry, json));
     }
 
     private static String puts(int count) {

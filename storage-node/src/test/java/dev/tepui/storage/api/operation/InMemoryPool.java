@@ -2,9 +2,6 @@
 // This file may be long, because it implements three ports on one state under one lock.
 package dev.tepui.storage.api.operation;
 
-import java.util.function.UnaryOperator;
-import dev.tepui.storage.model.catalogue.Tenants;
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
@@ -17,6 +14,7 @@ import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.CommandCodec;
@@ -42,6 +40,7 @@ import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.catalogue.TimeToLivePropagationStep;
 import dev.tepui.storage.pool.control.provisioning.CatalogueProvisioning;
 import dev.tepui.storage.pool.control.provisioning.Provisioning;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.capacity.TableCapacities;
 import dev.tepui.storage.pool.request.insights.KeyCounters;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
@@ -64,6 +63,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * An in-process pool behind the ports that operations use. It runs the real state machines of the catalogue and a few
@@ -111,8 +111,25 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         apply(Replica.CATALOGUE, new Command.RaiseVersion(PoolVersion.NEWEST));
         Scheduler waiting = new AutoAdvancingTime();
         ConflictRetries conflicts = new ConflictRetries(waiting, new Random(1));
-        Transactions transactions = new Transactions(groups, conflicts, waiting, UUID::randomUUID, FakePoolTime.of(this::nowMillis), UnaryOperator.identity());
-        return new Operations.Environment(this, groups, transactions, conflicts, this, new TableEncryption("us-east-1", false, null), collectionMaxBytes, FakePoolTime.of(this::nowMillis), table -> capacities.of(table), keyCounters, new Operations.Regions(link, new VirtualTime()));
+        Transactions transactions = new Transactions(
+                groups,
+                conflicts,
+                waiting,
+                UUID::randomUUID,
+                FakePoolTime.of(this::nowMillis),
+                UnaryOperator.identity());
+        return new Operations.Environment(
+                this,
+                groups,
+                transactions,
+                conflicts,
+                this,
+                new TableEncryption("us-east-1", false, null),
+                collectionMaxBytes,
+                FakePoolTime.of(this::nowMillis),
+                table -> capacities.of(table),
+                keyCounters,
+                new Operations.Regions(link, new VirtualTime()));
     }
 
     /** The link to other regions. */
@@ -290,7 +307,14 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         Catalogue catalogue = machines.get(Replica.CATALOGUE).catalogue();
         TreeMap<String, Table> tables = new TreeMap<>(catalogue.tables());
         tables.replaceAll((name, table) -> shown(table));
-        return new Catalogue(catalogue.version(), tables).withBackups(catalogue.backups()).withJobs(catalogue.jobs()).withScaling(catalogue.scaling()).withAttributeLists(catalogue.attributeLists()).withPlacement(catalogue.placement()).withPoolVersion(catalogue.poolVersion()).withSettings(new Catalogue.Settings(catalogue.sweeps(), catalogue.quotas(), Tenants.NONE));
+        return new Catalogue(catalogue.version(), tables)
+                .withBackups(catalogue.backups())
+                .withJobs(catalogue.jobs())
+                .withScaling(catalogue.scaling())
+                .withAttributeLists(catalogue.attributeLists())
+                .withPlacement(catalogue.placement())
+                .withPoolVersion(catalogue.poolVersion())
+                .withSettings(new Catalogue.Settings(catalogue.sweeps(), catalogue.quotas(), Tenants.NONE));
     }
 
     private Table shown(Table table) {
@@ -401,7 +425,8 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
         Groups atOnce = new AtOnce();
         Supplier<Catalogue> catalogue = () -> machines.get(Replica.CATALOGUE).catalogue();
         var work = new TableStepRunner(List.of(new TimeToLivePropagationStep(atOnce)), catalogue, () -> true, time);
-        ExpiryIndexer indexing = new ExpiryIndexer(atOnce, catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
+        ExpiryIndexer indexing = new ExpiryIndexer(
+                atOnce, catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
         work.start();
         indexing.start();
         while (stored(name) != null && !stored(name).timeToLive().isSettled()) {

@@ -60,7 +60,13 @@ final class IndexDelivery {
         passed.put(key, news.upTo());
         if (!news.changes().isEmpty()) {
             consumer(table, index)
-                    .deliver(new ChangeBatch(source, news.changes(), news.upTo(), 0, new AssumedLeadership(source, any -> true), news.upTo()))
+                    .deliver(new ChangeBatch(
+                            source,
+                            news.changes(),
+                            news.upTo(),
+                            0,
+                            new AssumedLeadership(source, any -> true),
+                            news.upTo()))
                     .toCompletableFuture()
                     .join();
         }
@@ -107,7 +113,13 @@ final class IndexDelivery {
         List<Bytes> places = page.items().stream().map(codec::positionOf).toList();
         write(
                 group,
-                new Command.RecordItems(table.number(), ConsumerPropagationStep.captureOf(index), new Bytes(new byte[0]), places, null, Command.RecordItems.UNLIMITED));
+                new Command.RecordItems(
+                        table.number(),
+                        ConsumerPropagationStep.captureOf(index),
+                        new Bytes(new byte[0]),
+                        places,
+                        null,
+                        Command.RecordItems.UNLIMITED));
     }
 
     private ReadReply read(int group, Read read) {

@@ -81,7 +81,11 @@ class ItemCollectionTest {
         byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         JsonText out = new JsonText();
         Operations.Entry entry = operations.named(operation);
-entry.operation().handle(TestOperations.call(entry, json)).toCompletableFuture().join().write(out);
+        entry.operation()
+                .handle(TestOperations.call(entry, json))
+                .toCompletableFuture()
+                .join()
+                .write(out);
         return new String(out.toBytes(), StandardCharsets.UTF_8).replace('"', '\'');
     }
 }

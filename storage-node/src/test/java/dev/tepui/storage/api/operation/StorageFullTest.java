@@ -207,9 +207,18 @@ class StorageFullTest {
         Bytes start = new Bytes(new byte[0]);
         assertThat(groups.write(
                         0,
-                        new Command.RecordItems(table.number(), ConsumerPropagationStep.captureOfIndex(index), start, List.of(), null, Command.RecordItems.UNLIMITED)))
+                        new Command.RecordItems(
+                                table.number(),
+                                ConsumerPropagationStep.captureOfIndex(index),
+                                start,
+                                List.of(),
+                                null,
+                                Command.RecordItems.UNLIMITED)))
                 .isCompletedExceptionally();
-        assertThat(groups.write(0, new Command.RecordItems(table.number(), "region eu 1", start, List.of(), null, Command.RecordItems.UNLIMITED)))
+        assertThat(groups.write(
+                        0,
+                        new Command.RecordItems(
+                                table.number(), "region eu 1", start, List.of(), null, Command.RecordItems.UNLIMITED)))
                 .isCompleted();
     }
 

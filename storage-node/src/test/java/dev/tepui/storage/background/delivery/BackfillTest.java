@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.delivery;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -29,6 +28,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.util.ArrayList;
@@ -114,11 +114,15 @@ class BackfillTest {
     private void beginCapture() {
         groups.apply(
                 0,
-                new Command.CaptureTable(table, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL)), null));
+                new Command.CaptureTable(
+                        table, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_ALL)), null));
     }
 
     private void recordItems(List<Bytes> places, Bytes throughOrNull) {
-        groups.apply(0, new Command.RecordItems(table, CAPTURE, new Bytes(new byte[0]), places, throughOrNull, Command.RecordItems.UNLIMITED));
+        groups.apply(
+                0,
+                new Command.RecordItems(
+                        table, CAPTURE, new Bytes(new byte[0]), places, throughOrNull, Command.RecordItems.UNLIMITED));
     }
 
     /** Delivers for a while, and returns the positions of the delivered items. */
@@ -129,7 +133,11 @@ class BackfillTest {
                                 new BackgroundRunner(time, new BackgroundBudget(time, 1)),
                                 task -> time.schedule(task, 1),
                                 DeliveryObserver.NONE),
-                        new DeliveryScheduler.Scope(groups::catalogue, of -> List.of(consumer), group -> true, group -> new AssumedLeadership(group, any -> true)))
+                        new DeliveryScheduler.Scope(
+                                groups::catalogue,
+                                of -> List.of(consumer),
+                                group -> true,
+                                group -> new AssumedLeadership(group, any -> true)))
                 .start();
         time.pass(3_000);
         return consumer.changes().stream()

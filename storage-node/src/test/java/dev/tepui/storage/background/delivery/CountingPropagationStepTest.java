@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.delivery;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.consensus.Replica;
@@ -18,6 +17,7 @@ import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.pool.MemberList;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;

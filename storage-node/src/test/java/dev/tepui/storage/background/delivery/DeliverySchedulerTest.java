@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.delivery;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -27,6 +26,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.storage.task.OperationalException;
 import java.util.ArrayList;
@@ -161,7 +161,11 @@ class DeliverySchedulerTest {
                 null,
                 null);
         DeliveryScheduler deliveries = new DeliveryScheduler(
-                new DeliveryScheduler.Parts(pool, new BackgroundRunner(time, new BackgroundBudget(time, 1)), executor, DeliveryObserver.NONE),
+                new DeliveryScheduler.Parts(
+                        pool,
+                        new BackgroundRunner(time, new BackgroundBudget(time, 1)),
+                        executor,
+                        DeliveryObserver.NONE),
                 new DeliveryScheduler.Scope(
                         pool::current,
                         table -> List.of(consumer),

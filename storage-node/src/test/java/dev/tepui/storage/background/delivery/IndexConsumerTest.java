@@ -143,7 +143,16 @@ class IndexConsumerTest {
 
     private static Change change(
             Map<String, AttributeValue> before, Map<String, AttributeValue> after, Change.Cause cause) {
-        return new Change(new Position(5, 0), 1, before == null ? Change.Kind.INSERT : after == null ? Change.Kind.REMOVE : Change.Kind.MODIFY, cause, 7, new Bytes(new byte[] {1}), before == null ? null : IndexedTable.encoded(before), after == null ? null : IndexedTable.encoded(after), 0);
+        return new Change(
+                new Position(5, 0),
+                1,
+                before == null ? Change.Kind.INSERT : after == null ? Change.Kind.REMOVE : Change.Kind.MODIFY,
+                cause,
+                7,
+                new Bytes(new byte[] {1}),
+                before == null ? null : IndexedTable.encoded(before),
+                after == null ? null : IndexedTable.encoded(after),
+                0);
     }
 
     private Command.EntryChange put(Map<String, AttributeValue> entry) {

@@ -56,7 +56,8 @@ class SplitDeliveryBarrierTest {
         groups.split(0, 20_000);
         put("b");
         groups.apply(1, new Command.TrimChanges(TABLE, Position.endOf(groups.appliedIndex(1))));
-        Command capture = new Command.CaptureTable(TABLE, 2, List.of(stream, new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_RETAINED)), null);
+        Command capture = new Command.CaptureTable(
+                TABLE, 2, List.of(stream, new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER_RETAINED)), null);
         groups.apply(0, capture);
         groups.apply(1, capture);
 
@@ -73,7 +74,8 @@ class SplitDeliveryBarrierTest {
     void shouldWaitForAllAncestorGroups() {
         groups.apply(
                 0,
-                new Command.CaptureTable(TABLE, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER)), null));
+                new Command.CaptureTable(
+                        TABLE, 1, List.of(new Capture.Spec(CAPTURE, Images.NONE, Capture.Use.DELIVER)), null));
         put("a");
         Position written = Position.endOf(groups.appliedIndex(0));
         groups.split(0, 20_000);

@@ -57,6 +57,9 @@ class JobRetentionTest {
     }
 
     private static Catalogue catalogue(Takeover takeover) {
-        return new Catalogue(1, new TreeMap<>(Map.of("orders", ORDERS))).withJobs(new TreeMap<>(Map.of(RESTORE.id(), RESTORE))).withPoolVersion(PoolVersion.NEWEST).withTakeover(takeover);
+        return new Catalogue(1, new TreeMap<>(Map.of("orders", ORDERS)))
+                .withJobs(new TreeMap<>(Map.of(RESTORE.id(), RESTORE)))
+                .withPoolVersion(PoolVersion.NEWEST)
+                .withTakeover(takeover);
     }
 }

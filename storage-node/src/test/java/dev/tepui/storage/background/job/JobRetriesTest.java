@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.job;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.objectstore.ObjectStoreException;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
@@ -43,7 +43,13 @@ class JobRetriesTest {
 
     private final InMemoryPool pool = new InMemoryPool();
     private final VirtualTime time = new VirtualTime();
-    private final JobScheduler.Parts parts = new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), new BackgroundRunner(time, new BackgroundBudget(time, 1)), () -> false);
+    private final JobScheduler.Parts parts = new JobScheduler.Parts(
+            pool,
+            pool::current,
+            group -> true,
+            FakePoolTime.of(pool::nowMillis),
+            new BackgroundRunner(time, new BackgroundBudget(time, 1)),
+            () -> false);
 
     @TempDir
     private Path volumes;
@@ -127,7 +133,13 @@ class JobRetriesTest {
         try (RealTime clock = new RealTime();
                 BackgroundRunner runner = new BackgroundRunner(clock, new BackgroundBudget(clock, 1))) {
             new JobScheduler(
-                            new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),
+                            new JobScheduler.Parts(
+                                    pool,
+                                    pool::current,
+                                    group -> true,
+                                    FakePoolTime.of(pool::nowMillis),
+                                    runner,
+                                    () -> false),
                             Map.of(Job.Import.class, (job, part) -> {
                                 ends.get(job.id()).await();
                                 return Job.Counts.NONE;

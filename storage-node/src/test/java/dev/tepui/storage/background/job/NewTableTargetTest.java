@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.job;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -14,6 +13,7 @@ import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
 import java.util.HashMap;
@@ -84,8 +84,8 @@ class NewTableTargetTest {
 
     @Test
     void shouldSendEveryItemToTheGroupThatOwnsIt() throws InterruptedException {
-        ItemLoader<Command.LoadedItem> loader =
-                NewTableTarget.loader(groups, new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)), TABLE);
+        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(
+                groups, new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)), TABLE);
 
         for (int i = 0; i < ITEMS; i++) {
             loader.add(NewTableTarget.item(

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -28,6 +27,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
 import dev.tepui.storage.model.table.TimeToLiveSpecification;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -44,8 +44,8 @@ class ExpiryIndexerTest {
 
     private final MachineGroups groups = new MachineGroups(1);
     private final VirtualTime time = new VirtualTime();
-    private final ExpiryIndexer indexing =
-            new ExpiryIndexer(groups, groups::catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
+    private final ExpiryIndexer indexing = new ExpiryIndexer(
+            groups, groups::catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1)));
 
     private Table declare() {
         Options options = Options.NONE.withTimeToLive(new TimeToLiveSpecification("t", true));
@@ -175,7 +175,12 @@ class ExpiryIndexerTest {
         ReadReply before = groups.read(0, state, true).toCompletableFuture().join();
         groups.split(0, 0x4000);
         Late late = new Late(groups, Map.of(state, before));
-        new ExpiryIndexer(late, groups::catalogue, group -> true, new BackgroundRunner(time, new BackgroundBudget(time, 1))).start();
+        new ExpiryIndexer(
+                        late,
+                        groups::catalogue,
+                        group -> true,
+                        new BackgroundRunner(time, new BackgroundBudget(time, 1)))
+                .start();
 
         time.pass(1_000);
         assertThat(expired(table, 0) + expired(table, 1)).isEqualTo(ITEMS);

@@ -1,12 +1,12 @@
 package dev.tepui.storage.background.maintenance;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.table.SweepSettings;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.background.maintenance;
 
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -13,6 +12,7 @@ import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.simulation.FakeNetwork;
 import dev.tepui.storage.simulation.Faults;
 import dev.tepui.storage.simulation.VirtualTime;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

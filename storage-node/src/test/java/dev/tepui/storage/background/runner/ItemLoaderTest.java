@@ -1,10 +1,10 @@
 package dev.tepui.storage.background.runner;
 
-import dev.tepui.storage.model.identity.Account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.model.command.ItemKey;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.pool.request.admission.Admission;
 import dev.tepui.storage.pool.request.admission.Demand;
 import dev.tepui.storage.pool.request.admission.Gate;

@@ -97,8 +97,7 @@ class RecoveryMetricsTest {
 
     private void report(IntToLongFunction lastMillis) {
         Table table = table();
-        Catalogue catalogue =
-                new Catalogue(1, tables).withBackups(backups).withPoolVersion(PoolVersion.NEWEST);
+        Catalogue catalogue = new Catalogue(1, tables).withBackups(backups).withPoolVersion(PoolVersion.NEWEST);
         String archive = table.continuousBackups().archive();
         new RecoveryMetrics(new RecoveryMetrics.Sources(
                         () -> catalogue,

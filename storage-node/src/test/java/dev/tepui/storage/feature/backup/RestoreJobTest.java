@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.backup;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +34,7 @@ import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.RealTime;
@@ -76,7 +76,8 @@ class RestoreJobTest {
     private final BackgroundRunner runner = new BackgroundRunner(time, new BackgroundBudget(time, 1));
     private final Set<Integer> led = new ConcurrentSkipListSet<>(Set.of(Replica.CATALOGUE, 0, 1, 2, 3));
     private final JobScheduler jobs = new JobScheduler(
-            new JobScheduler.Parts(pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner, () -> false),
+            new JobScheduler.Parts(
+                    pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner, () -> false),
             Map.of(Job.Restore.class, new RestoreJob(pool, runner, pool::current, stores(), MemoryScratch::new)));
 
     @AfterEach

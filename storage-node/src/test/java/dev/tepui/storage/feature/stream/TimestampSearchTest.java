@@ -128,7 +128,8 @@ class TimestampSearchTest {
                 Change.Cause cause = random.nextInt(8) == 0 ? Change.Cause.BACKFILL : Change.Cause.CLIENT;
                 for (int ordinal = 0, count = random.nextInt(4); ordinal < count; ordinal++) {
                     Position position = new Position(index, ordinal);
-                    changes.add(new Change(position, millis, Change.Kind.INSERT, cause, 0, new Bytes(new byte[1]), null, null, 0));
+                    changes.add(new Change(
+                            position, millis, Change.Kind.INSERT, cause, 0, new Bytes(new byte[1]), null, null, 0));
                 }
             }
         }

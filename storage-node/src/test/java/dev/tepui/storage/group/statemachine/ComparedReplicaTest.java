@@ -83,7 +83,9 @@ class ComparedReplicaTest {
 
         replica.machine.apply(IntStream.rangeClosed(1, 3)
                 .mapToObj(index -> new StateMachine.Entry(
-                        index, 1, CommandCodec.encode(new Request(new UUID(1, index), 0, 1, null, commands.get(index - 1)))))
+                        index,
+                        1,
+                        CommandCodec.encode(new Request(new UUID(1, index), 0, 1, null, commands.get(index - 1)))))
                 .toList());
 
         assertThat(digest(replica.machine.comparison().snapshot().orElseThrow())

@@ -167,7 +167,8 @@ class EntryBoundsTest {
     }
 
     private void capture(Capture.Use use) {
-        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("consumer", new Images(true, true), use)), null));
+        group.apply(new Command.CaptureTable(
+                1, 1, List.of(new Capture.Spec("consumer", new Images(true, true), use)), null));
     }
 
     private void putLarge(int items) {

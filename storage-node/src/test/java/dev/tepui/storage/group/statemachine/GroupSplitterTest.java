@@ -210,7 +210,8 @@ class GroupSplitterTest {
         assertThat(parent.apply(prepare(new UUID(0, 2), UPPER)))
                 .isEqualTo(new Reply.Prepared(Reply.Prepared.Stage.REFUSED, List.of(new Reply.TransactionConflict())));
         assertThat(new Machines(open(store, 0)).apply(SPLIT)).isInstanceOf(Reply.Rejected.class);
-        assertThat(parent.applyAt(9, new Request(new UUID(9, 9), 3, 0, null, new Command.FinishTransaction(first, true))))
+        assertThat(parent.applyAt(
+                        9, new Request(new UUID(9, 9), 3, 0, null, new Command.FinishTransaction(first, true))))
                 .isEqualTo(new Reply.Done());
         assertThat(parent.apply(SPLIT)).isInstanceOf(Reply.SplitAt.class);
         assertThat(parent.apply(prepare(new UUID(0, 3), LOWER)))

@@ -89,7 +89,8 @@ class LogPrefetchTest {
 
     private Entry entry(Command command) {
         lastIndex++;
-        return new Entry(lastIndex, 1, CommandCodec.encode(new Request(new UUID(1, lastIndex), lastIndex, 1, null, command)));
+        return new Entry(
+                lastIndex, 1, CommandCodec.encode(new Request(new UUID(1, lastIndex), lastIndex, 1, null, command)));
     }
 
     private List<Entry> puts(int table, int count) {

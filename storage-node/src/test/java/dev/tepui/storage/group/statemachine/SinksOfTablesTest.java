@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.statemachine;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -8,6 +7,7 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
 import dev.tepui.storage.model.table.Table;

@@ -67,7 +67,8 @@ class TimeToLiveOfTablesTest {
     private Table declared(TimeToLiveSpecification timeToLive) {
         TableDefinition definition =
                 Machines.definition("orders", TableDefinition.Options.NONE.withTimeToLive(timeToLive));
-        return ((Reply.TableIs) group.apply(new Command.DeclareTable(definition, null, "resource", "id", 1_000))).table();
+        return ((Reply.TableIs) group.apply(new Command.DeclareTable(definition, null, "resource", "id", 1_000)))
+                .table();
     }
 
     private Reply change(TimeToLiveSpecification timeToLive) {

@@ -77,7 +77,11 @@ final class BackupsMessages {
         all.put(
                 "request-begin-backup-of-nobody",
                 request(new Command.BeginBackup("b1", "nightly", "orders", ARCHIVE, null, MILLIS)));
-        Archive split = new Archive("pool", "an-id", "backup-b1", GroupLayout.of(
+        Archive split = new Archive(
+                "pool",
+                "an-id",
+                "backup-b1",
+                GroupLayout.of(
                         3,
                         List.of(
                                 new GroupLayout.Split(1, 3, 0x8000, 1L << 40, MILLIS),

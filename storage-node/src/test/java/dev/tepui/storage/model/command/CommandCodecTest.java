@@ -200,9 +200,27 @@ class CommandCodecTest {
                             new Projection(ProjectionType.ALL, List.of()))),
             10L << 30);
 
-    private static final Change INSERT = new Change(new Position(300, 2), 1_764_000_000_125L, Change.Kind.INSERT, Change.Cause.CLIENT, 0xABCD, bytes(1, 2, 3), null, bytes(9, 8), 0);
+    private static final Change INSERT = new Change(
+            new Position(300, 2),
+            1_764_000_000_125L,
+            Change.Kind.INSERT,
+            Change.Cause.CLIENT,
+            0xABCD,
+            bytes(1, 2, 3),
+            null,
+            bytes(9, 8),
+            0);
 
-    private static final Change REMOVE = new Change(new Position(301, 0), 1_764_000_000_124L, Change.Kind.REMOVE, Change.Cause.EXPIRY, 0xABCD, bytes(1, 2, 3), bytes(9, 8), null, 0);
+    private static final Change REMOVE = new Change(
+            new Position(301, 0),
+            1_764_000_000_124L,
+            Change.Kind.REMOVE,
+            Change.Cause.EXPIRY,
+            0xABCD,
+            bytes(1, 2, 3),
+            bytes(9, 8),
+            null,
+            0);
 
     private static final Captures CAPTURES = new Captures(
             3,
@@ -278,17 +296,30 @@ class CommandCodecTest {
     private static void addChangeLog(Map<String, Object> all) {
         all.put(
                 "request-capture-table",
-                request(new Command.CaptureTable(7, 3, List.of(
+                request(new Command.CaptureTable(
+                        7,
+                        3,
+                        List.of(
                                 new Capture.Spec("stream", new Images(true, false), Capture.Use.READ),
-                                new Capture.Spec("index", Images.NONE, Capture.Use.READ)), null)));
+                                new Capture.Spec("index", Images.NONE, Capture.Use.READ)),
+                        null)));
         all.put("request-trim-changes", request(new Command.TrimChanges(7, new Position(300, 2))));
         all.put("request-pass-changes", request(new Command.PassChanges(7, "index 17", new Position(300, 2))));
         all.put(
                 "request-record-items",
-                request(new Command.RecordItems(7, "index 17", bytes(1), List.of(bytes(1, 2), bytes(1, 3)), bytes(1, 4), Command.RecordItems.UNLIMITED)));
+                request(new Command.RecordItems(
+                        7,
+                        "index 17",
+                        bytes(1),
+                        List.of(bytes(1, 2), bytes(1, 3)),
+                        bytes(1, 4),
+                        Command.RecordItems.UNLIMITED)));
         all.put("request-bounded-rules", request(new Command.DeleteItem(PLAIN_WRITE.withRules(ItemRules.BOUNDED))));
         all.put("request-record-limited", request(new Command.RecordItems(7, "i", bytes(), List.of(), null, 300)));
-        all.put("request-record-last-items", request(new Command.RecordItems(7, "index 17", bytes(), List.of(), null, Command.RecordItems.UNLIMITED)));
+        all.put(
+                "request-record-last-items",
+                request(new Command.RecordItems(
+                        7, "index 17", bytes(), List.of(), null, Command.RecordItems.UNLIMITED)));
         all.put(
                 "request-change-index",
                 request(new Command.ChangeIndex(

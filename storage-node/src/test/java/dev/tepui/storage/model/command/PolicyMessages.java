@@ -24,7 +24,8 @@ final class PolicyMessages {
     }
 
     private static Request declare(ResourcePolicies policies) {
-        return request(new Command.DeclareTable(TableChange.of(NO_BACKUPS).applyTo(PLAIN.ofExisting()).with(policies), null, "a-resource", "an-id", 1));
+        return request(new Command.DeclareTable(
+                TableChange.of(NO_BACKUPS).applyTo(PLAIN.ofExisting()).with(policies), null, "a-resource", "an-id", 1));
     }
 
     private static Request change(PolicyChange policy) {

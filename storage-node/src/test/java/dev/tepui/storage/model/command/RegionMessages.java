@@ -1,6 +1,5 @@
 package dev.tepui.storage.model.command;
 
-import dev.tepui.storage.model.region.ContentDigest;
 import static dev.tepui.storage.model.command.CommandCodecTest.FULL_WRITE;
 import static dev.tepui.storage.model.command.CommandCodecTest.bytes;
 import static dev.tepui.storage.model.command.CommandCodecTest.request;
@@ -8,6 +7,7 @@ import static dev.tepui.storage.model.command.CommandCodecTest.request;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.region.VersioningSettings;
@@ -53,7 +53,8 @@ final class RegionMessages {
                 new ReadReply.PlacesAre(
                         List.of(
                                 new ReadReply.StampedPlace(bytes(1, 2, 3), STAMP, 0, ContentDigest.NONE),
-                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
+                                new ReadReply.StampedPlace(
+                                        bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
                         bytes(1, 2, 4)));
         all.put("read-get-places-with-digests", new Read.GetPlacesWithDigests(7, bytes(1, 2, 3), 1_000, 1 << 20));
         all.put("read-get-digests", new Read.GetDigests(7, List.of(bytes(1, 2, 3), bytes(4, 5))));
@@ -62,7 +63,8 @@ final class RegionMessages {
                 new ReadReply.PlacesAre(
                         List.of(
                                 new ReadReply.StampedPlace(bytes(1, 2, 3), STAMP, 0, -3),
-                                new ReadReply.StampedPlace(bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
+                                new ReadReply.StampedPlace(
+                                        bytes(1, 2, 4), STAMP, 1_764_000_000_000L, ContentDigest.NONE)),
                         null));
         all.put("read-reply-last-places", new ReadReply.PlacesAre(List.of(), null));
     }

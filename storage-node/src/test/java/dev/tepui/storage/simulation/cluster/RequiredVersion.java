@@ -10,9 +10,9 @@ final class RequiredVersion {
 
     static int of(Command command) {
         if (command instanceof Command.RaiseVersion) {
-return PoolVersion.FIRST;
-}
-return isNew(command) ? PoolVersion.NEWEST : PoolVersion.PREVIOUS;
+            return PoolVersion.FIRST;
+        }
+        return isNew(command) ? PoolVersion.NEWEST : PoolVersion.PREVIOUS;
     }
 
     private static boolean isNew(Command command) {

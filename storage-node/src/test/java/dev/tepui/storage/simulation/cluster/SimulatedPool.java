@@ -79,10 +79,10 @@ public final class SimulatedPool {
                     () -> member.admin("POST", "/v1/form", form).isSuccess());
         }
         if (world.setup.poolVersion() >= PoolVersion.PREVIOUS) {
-place(cells());
-awaitReady();
-}
-awaitVersion(world.setup.poolVersion());
+            place(cells());
+            awaitReady();
+        }
+        awaitVersion(world.setup.poolVersion());
     }
 
     /** Waits until all members know that the pool has at least this version. */

@@ -86,7 +86,11 @@ public final class SinkReceiver {
                     ? new Poster.Response(500, null, null, new Bytes(new byte[0]))
                     : new Poster.Response(200, null, null, new Bytes(response));
         }
-        return new Poster.Response(handler.accept(body.findParents("data"), url.getPath().equals("/letters")), null, null, new Bytes(new byte[0]));
+        return new Poster.Response(
+                handler.accept(body.findParents("data"), url.getPath().equals("/letters")),
+                null,
+                null,
+                new Bytes(new byte[0]));
     }
 
     void startInstances(SimulatedProcess member, RuntimeApiServer.Parts functions) {

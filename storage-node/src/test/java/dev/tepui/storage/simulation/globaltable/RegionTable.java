@@ -1,7 +1,7 @@
 package dev.tepui.storage.simulation.globaltable;
 
-import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.ItemVersionSummary;
 import dev.tepui.storage.model.region.TombstoneWatermark;
 import dev.tepui.storage.model.region.VersionTimestamp;

@@ -69,8 +69,8 @@ final class GroupLog {
         while (true) {
             next();
             Model other = model.split(upper, index);
-            Request request =
-                    new Request(id(), base(), index * 10, null, new Command.SplitGroup(child, firstHash, List.of("voter")));
+            Request request = new Request(
+                    id(), base(), index * 10, null, new Command.SplitGroup(child, firstHash, List.of("voter")));
             Reply reply = other == null
                     ? new Reply.Rejected(Reply.Rejected.Kind.RESOURCE_IN_USE, "transactions are in progress")
                     : new Reply.SplitAt(index, index * 10);
@@ -91,7 +91,12 @@ final class GroupLog {
             extend(random.nextInt(4));
             for (UUID transaction : List.copyOf(model.transactions().prepared())) {
                 next();
-                add(new Request(id(), base(), index * 10, null, new Command.FinishTransaction(transaction, random.nextBoolean())));
+                add(new Request(
+                        id(),
+                        base(),
+                        index * 10,
+                        null,
+                        new Command.FinishTransaction(transaction, random.nextBoolean())));
             }
         }
     }

@@ -104,8 +104,8 @@ final class NaiveTransactions {
         }
         Used used = find(transaction.token());
         if (used != null) {
-            ReadReply.Commitment known =
-                    committed.getOrDefault(used.transaction(), new ReadReply.Commitment(used.transaction(), List.of(), 0));
+            ReadReply.Commitment known = committed.getOrDefault(
+                    used.transaction(), new ReadReply.Commitment(used.transaction(), List.of(), 0));
             List<Integer> unfinished = known.participants().stream()
                     .filter(group -> group != shard.group())
                     .toList();

@@ -31,7 +31,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldApplyLateDeletionsAndReportForeignOnes() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             source.set("deleted", "late");
             source.set("deleted", null);
             source.expire("old");
@@ -53,7 +53,7 @@ class LateMigrationChangesTest {
     /** Deleting an absent item leaves no change for reverse replication. */
     @Test
     void shouldRollBackTheDeletionOfAnItemWhoseInsertHasNotArrived() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             declare(reversible("Source"));
             source.set("deleted", "late");
             declare(reversible("Target"));
@@ -72,7 +72,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldNotBlameAClientForALateChangeThatLostToANewerWrite() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             source.set("old", "late");
             cutOver();
             region.put("old", "newer").expecting();
@@ -91,7 +91,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldEndARemovedMigrationOnlyWhenLateChangesHaveCeased() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             source.set("old", "late");
             cutOver();
 
@@ -119,7 +119,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldAdviseTheEndOnlyWhenItNoLongerNeedsTheSource() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             cutOver();
             assertThat(awaitStatus("accepts writes")).doesNotContain(ADVICE_TO_END);
             declare(REMOVAL);
@@ -137,7 +137,7 @@ class LateMigrationChangesTest {
 
     @Test
     void shouldNeedADecisionIfTheSourceIsDeletedTooEarly() {
-        whileRecordsAreWithheld( () -> {
+        whileRecordsAreWithheld(() -> {
             cutOver();
             source.delete();
 
@@ -151,7 +151,7 @@ class LateMigrationChangesTest {
         });
     }
 
-    private void whileRecordsAreWithheld( Runnable script) {
+    private void whileRecordsAreWithheld(Runnable script) {
         Scripts.run(directory, new Setup(1, Map.of()), started -> {
             world = started;
             region = new Region(world, world.pools().getFirst());

@@ -45,10 +45,10 @@ class RestartedMemberTest {
         Scripts.run(directory, new Setup(1, Map.of()), world -> {
             SimulatedPool pool = world.pools().getFirst();
             pool.members().getFirst().stop();
-pool.members().forEach(SimulatedMember::crash);
+            pool.members().forEach(SimulatedMember::crash);
 
-pool.members().getFirst().start();
-world.loop().pause(6_000);
+            pool.members().getFirst().start();
+            world.loop().pause(6_000);
 
             assertThat(pool.client().once("DescribeLimits", "{}").status()).isEqualTo(200);
         });

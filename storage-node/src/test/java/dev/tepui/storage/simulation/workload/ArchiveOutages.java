@@ -1,7 +1,7 @@
 package dev.tepui.storage.simulation.workload;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.cluster.Ballast;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.tepui.storage.simulation.workload;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.ArrayList;
 import java.util.List;

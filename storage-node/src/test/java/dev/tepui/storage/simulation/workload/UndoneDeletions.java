@@ -1,8 +1,8 @@
 package dev.tepui.storage.simulation.workload;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.kernel.Situation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -40,11 +40,7 @@ public final class StsEndpoint implements CredentialEndpoint {
      * @param settings specifies the trusted issuers; may change
      * @param epochMillis the pool's clock
      */
-    public StsEndpoint(
-            Supplier<AccessSettings> settings,
-            TokenReviews reviews,
-            LongSupplier epochMillis,
-            Roles roles) {
+    public StsEndpoint(Supplier<AccessSettings> settings, TokenReviews reviews, LongSupplier epochMillis, Roles roles) {
         this.revocations = new TokenRevocations(reviews, epochMillis);
         this.credentials = new SessionCredentials(settings, roles);
         var tokens = new IdentityTokenVerifier(settings, epochMillis);

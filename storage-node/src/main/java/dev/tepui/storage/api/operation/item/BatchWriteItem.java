@@ -167,11 +167,11 @@ public final class BatchWriteItem implements Operation {
 
     private CompletionStage<List<Batch.Outcome<Reply>>> write(
             Call call, List<TableAccess> tablesOf, List<Command.OfItem> commands) {
-            return writer.submitAll(call, tablesOf, commands).thenApply(replies -> {
-                List<Batch.Outcome<Reply>> outcomes = deferMissingTables(replies);
-                outcomes.stream().filter(outcome -> !outcome.failed()).forEach(outcome -> checked(outcome.value()));
-                return Batch.requireResponse(outcomes);
-            });
+        return writer.submitAll(call, tablesOf, commands).thenApply(replies -> {
+            List<Batch.Outcome<Reply>> outcomes = deferMissingTables(replies);
+            outcomes.stream().filter(outcome -> !outcome.failed()).forEach(outcome -> checked(outcome.value()));
+            return Batch.requireResponse(outcomes);
+        });
     }
 
     /**

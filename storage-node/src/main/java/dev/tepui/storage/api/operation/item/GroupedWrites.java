@@ -124,8 +124,7 @@ final class GroupedWrites {
     private CompletionStage<Void> fail(GroupLayout layout, int group, List<Integer> entry, Throwable failure) {
         if (entry.size() > 1 && Stages.unwrap(failure) instanceof Groups.StorageFullException) {
             // The deletes can still succeed.
-            return Stages.all(entry.stream()
-                    .map(number -> write(layout, group, List.of(number))));
+            return Stages.all(entry.stream().map(number -> write(layout, group, List.of(number))));
         }
         Batch.Outcome<Reply> failed = Batch.outcome(null, failure);
         entry.forEach(number -> outcomes.set(number, failed));

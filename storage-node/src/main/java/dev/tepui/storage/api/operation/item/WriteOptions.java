@@ -1,6 +1,5 @@
 package dev.tepui.storage.api.operation.item;
 
-import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.api.operation.Capacity;
 import dev.tepui.storage.api.operation.ExpressionParameters;
 import dev.tepui.storage.api.operation.ReturnValues;
@@ -9,6 +8,7 @@ import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.ItemWrite;
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.Paths;
+import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.wire.shape.Structure;
 
 /**

@@ -147,7 +147,13 @@ public final class Operations {
         transactReader = new TransactReader(lookup, groups, environment.transactions());
         transactWriter = new TransactWriter(lookup, groups, environment.transactions());
         Provisioning provisioning = environment.provisioning();
-        ReplicaUpdater replicas = new ReplicaUpdater(environment.encryption(), environment.regions().link(), environment.tables(), groups, provisioning, new FinalReplicationStep(
+        ReplicaUpdater replicas = new ReplicaUpdater(
+                environment.encryption(),
+                environment.regions().link(),
+                environment.tables(),
+                groups,
+                provisioning,
+                new FinalReplicationStep(
                         groups,
                         region -> environment.regions().link().contact(region).reachable(),
                         environment.poolTime()::timestampMillis,
@@ -232,5 +238,4 @@ public final class Operations {
     public TableLookup tables() {
         return lookup;
     }
-
 }

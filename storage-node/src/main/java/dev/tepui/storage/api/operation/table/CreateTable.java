@@ -35,8 +35,7 @@ public final class CreateTable implements Operation {
         CapacityJson.checkNewMaxima(call.request());
         description.encryption().check(call.request(), "SSESpecification");
         checkWarmThroughput(definition);
-        String problem =
-                PolicyJson.problem(definition.options().policies(),  provisioning.enforcesPolicies());
+        String problem = PolicyJson.problem(definition.options().policies(), provisioning.enforcesPolicies());
         if (problem != null) {
             throw ApiError.validation(problem);
         }

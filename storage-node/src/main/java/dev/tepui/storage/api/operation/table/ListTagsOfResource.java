@@ -23,8 +23,8 @@ public final class ListTagsOfResource implements Operation {
         String arn = call.request().string("ResourceArn");
         String name = call.scope().taggedTable(arn);
         if (call.request().string("NextToken") != null) {
-throw ApiError.invalidParameter("Invalid NextToken");
-}
+            throw ApiError.invalidParameter("Invalid NextToken");
+        }
         return tables.findLatest(call, name).thenApply(table -> {
             if (table == null) {
                 throw ApiError.resourceArnNotFound(arn);
@@ -39,5 +39,4 @@ throw ApiError.invalidParameter("Invalid NextToken");
             };
         });
     }
-
 }

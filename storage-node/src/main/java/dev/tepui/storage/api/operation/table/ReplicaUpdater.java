@@ -50,17 +50,22 @@ import org.slf4j.LoggerFactory;
  * last. After any failure, the client's retry starts over and finds the completed steps already done.
  *
  * @param encryption the pool's encryption settings
-     * @param last ensures that other regions have a table's changes before it is deleted
+ * @param last ensures that other regions have a table's changes before it is deleted
  */
-public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables tables, Groups groups, Provisioning provisioning, FinalReplicationStep last) {
+public record ReplicaUpdater(
+        TableEncryption encryption,
+        RegionLink link,
+        Tables tables,
+        Groups groups,
+        Provisioning provisioning,
+        FinalReplicationStep last) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaUpdater.class);
 
+    /** The local region. */
+    String here() {
+        return encryption.region();
+    }
 
-        /** The local region. */
-        String here() {
-            return encryption.region();
-        }
-    
     /** Applies a replica update to an active table, and completes with the updated table. */
     CompletionStage<Table> update(Table table, ReplicaUpdate update, Attempt attemptOrNull) {
         if (table.account().isTenant()) {
@@ -170,8 +175,8 @@ public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables
                         region,
                         new RegionRequest.Create(table.name(), definitionFor(table), all, table.id()).fencedBy(fence))
                 .thenCompose(made -> announceMembership(table, region, true, fence))
-                .thenCompose(named -> provisioning
-                        .update(table, TableChange.of(new ReplicaChange(region, true)), attemptOrNull));
+                .thenCompose(named ->
+                        provisioning.update(table, TableChange.of(new ReplicaChange(region, true)), attemptOrNull));
     }
 
     /** Omits the settings that are local to each region: tags, policies, protection and backups. */
@@ -197,8 +202,8 @@ public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables
                         .exceptionally(failure -> checkForeignPeer(region, failure))
                 : CompletableFuture.completedFuture(null);
         return gone.thenCompose(deleted -> announceMembership(table, region, false, fence))
-                .thenCompose(named -> provisioning
-                        .update(table, TableChange.of(new ReplicaChange(region, false)), attemptOrNull));
+                .thenCompose(named ->
+                        provisioning.update(table, TableChange.of(new ReplicaChange(region, false)), attemptOrNull));
     }
 
     /**
@@ -252,8 +257,8 @@ public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables
         }
         CompletionStage<Table> alone = CompletableFuture.completedFuture(table);
         for (String region : table.definition().replicas()) {
-            alone = alone.thenCompose(present -> provisioning
-                    .update(present, TableChange.of(new ReplicaChange(region, false)), Attempt.fencedBy(fenceOrNull)));
+            alone = alone.thenCompose(present -> provisioning.update(
+                    present, TableChange.of(new ReplicaChange(region, false)), Attempt.fencedBy(fenceOrNull)));
         }
         return alone;
     }
@@ -266,8 +271,7 @@ public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables
         if (present.isProtected() == wanted) {
             return CompletableFuture.completedFuture(table);
         }
-        return groups
-                .write(
+        return groups.write(
                         Replica.CATALOGUE,
                         new Command.ReplaceReplicas(table.number(), present, present.withProtection(wanted)),
                         Attempt.fencedBy(fenceOrNull))
@@ -285,8 +289,8 @@ public record ReplicaUpdater(TableEncryption encryption, RegionLink link, Tables
      */
     CompletionStage<Void> checkNotNeeded(Table table) {
         boolean isSource = table.consumers().replicas().receiving().stream()
-                .anyMatch(replica -> !replica.isCopied()
-                        && link.contact(replica.region()).reachable());
+                .anyMatch(replica ->
+                        !replica.isCopied() && link.contact(replica.region()).reachable());
         if (isSource) {
             throw ApiError.validation(ReplicaErrors.SOURCE);
         }

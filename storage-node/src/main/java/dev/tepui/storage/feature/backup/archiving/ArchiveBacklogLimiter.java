@@ -70,8 +70,8 @@ final class ArchiveBacklogLimiter implements ArchiveTask {
     /** It has a lane without the object store, because it is needed most when that hangs. */
     @Override
     public Schedule schedule() {
-return new Schedule("archive-log-limit", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
-}
+        return new Schedule("archive-log-limit", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
+    }
 
     @Override
     public boolean runsOnEveryNode() {

@@ -82,7 +82,7 @@ public record ArchiveContext(
 
     /** Returns whether archiving can run: the pool is bootstrapped. */
     boolean isReady() {
-        return location.pool().get().isPresent() ;
+        return location.pool().get().isPresent();
     }
 
     /** Changes what the catalogue records about predecessors. */

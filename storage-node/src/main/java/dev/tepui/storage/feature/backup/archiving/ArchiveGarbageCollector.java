@@ -46,8 +46,8 @@ final class ArchiveGarbageCollector implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-unused-archives", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
-}
+        return new Schedule("archive-unused-archives", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
+    }
 
     @Override
     public void run() {

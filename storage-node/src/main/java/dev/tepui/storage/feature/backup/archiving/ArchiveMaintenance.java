@@ -70,7 +70,8 @@ public final class ArchiveMaintenance {
 
     /** Starts the tasks. */
     public void start() {
-        tasks.forEach((chore, task) -> task.startAfter(Math.min(BEGIN_MILLIS, chore.schedule().periodMillis())));
+        tasks.forEach((chore, task) ->
+                task.startAfter(Math.min(BEGIN_MILLIS, chore.schedule().periodMillis())));
     }
 
     /** Stops scheduling new runs. */
@@ -92,7 +93,8 @@ public final class ArchiveMaintenance {
     }
 
     private PeriodicTask taskOf(ArchiveTask chore) {
-        PeriodicTask task = new PeriodicTask(chore.schedule().name(), chore.schedule().periodMillis(), parts.scheduler(), () -> run(chore))
+        PeriodicTask task = new PeriodicTask(
+                        chore.schedule().name(), chore.schedule().periodMillis(), parts.scheduler(), () -> run(chore))
                 .withDelay(() -> skipped.remove(chore)
                         ? Math.min(chore.schedule().periodMillis(), STANDBY_MAX_MILLIS)
                         : chore.schedule().periodMillis())
@@ -103,7 +105,8 @@ public final class ArchiveMaintenance {
     private CompletionStage<Void> run(ArchiveTask chore) {
         if ((chore.runsOnEveryNode() || parts.leads().test(Replica.CATALOGUE)) && parts.isReady()) {
             return CompletableFuture.runAsync(
-                    () -> runAndRecord(chore), run -> parts.threads().execute(chore.schedule().lane(), run));
+                    () -> runAndRecord(chore),
+                    run -> parts.threads().execute(chore.schedule().lane(), run));
         }
         skipped.add(chore);
         storeFailures.remove(chore);

@@ -30,8 +30,8 @@ final class BackupDescriptionSync implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-descriptions", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
-}
+        return new Schedule("archive-descriptions", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+    }
 
     @Override
     public boolean isNeededForRecovery() {

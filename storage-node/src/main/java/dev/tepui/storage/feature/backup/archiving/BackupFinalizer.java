@@ -34,8 +34,8 @@ final class BackupFinalizer implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-backup-finishing", PERIOD_MILLIS, ArchiveThreads.Lane.BACKUPS);
-}
+        return new Schedule("archive-backup-finishing", PERIOD_MILLIS, ArchiveThreads.Lane.BACKUPS);
+    }
 
     @Override
     public void run() {

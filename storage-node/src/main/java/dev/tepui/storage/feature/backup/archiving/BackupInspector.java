@@ -31,14 +31,14 @@ final class BackupInspector implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("backup-inspection", MILLIS_PER_GROUP, ArchiveThreads.Lane.REMOVALS);
-}
+        return new Schedule("backup-inspection", MILLIS_PER_GROUP, ArchiveThreads.Lane.REMOVALS);
+    }
 
     @Override
     public void run() {
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
-        if (now < dueMillis ) {
+        if (now < dueMillis) {
             return;
         }
         List<Backup> completed = catalogue.backups().reversed().values().stream()

@@ -10,8 +10,8 @@ record BackupStarter(ArchiveContext parts) implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("backup-start", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
-}
+        return new Schedule("backup-start", PERIOD_MILLIS, ArchiveThreads.Lane.LOCAL);
+    }
 
     @Override
     public void run() {

@@ -53,8 +53,7 @@ final class FullCopyWriter {
         FullCopy copy = writer.copy(
                 KeyCodec.of(table), began.at(), parts.scheduler().machine().uuid());
         while (next != null) {
-            ReadReply.Page page = group.items(
-                    table.number(), next);
+            ReadReply.Page page = group.items(table.number(), next);
             if (page == null || !wanted.getAsBoolean()) {
                 return null;
             }

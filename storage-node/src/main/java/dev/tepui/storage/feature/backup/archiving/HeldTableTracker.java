@@ -1,13 +1,13 @@
 package dev.tepui.storage.feature.backup.archiving;
 
-import dev.tepui.storage.task.PeriodicWorker;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Takeover;
 import dev.tepui.storage.model.catalogue.Takeover.LostTable;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.task.PeriodicWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,10 +26,9 @@ final class HeldTableTracker extends PeriodicWorker {
     private final RegionLink link;
 
     HeldTableTracker(ArchiveContext parts, RegionLink link) {
-super("held-table-tracking", PERIOD_MILLIS, parts.scheduler());
+        super("held-table-tracking", PERIOD_MILLIS, parts.scheduler());
         this.parts = parts;
         this.link = link;
-        
     }
 
     @Override

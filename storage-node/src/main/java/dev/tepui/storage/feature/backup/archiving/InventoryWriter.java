@@ -22,8 +22,8 @@ final class InventoryWriter implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-inventory-writer", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
-}
+        return new Schedule("archive-inventory-writer", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+    }
 
     @Override
     public boolean isNeededForRecovery() {
@@ -35,7 +35,7 @@ return new Schedule("archive-inventory-writer", PERIOD_MILLIS, ArchiveThreads.La
         Catalogue catalogue = parts.catalogue().current().get();
         long now = parts.scheduler().nowMillis();
         boolean isDue = now >= compareAtMillis;
-        if ( !isDue && catalogue.version() == checkedVersion) {
+        if (!isDue && catalogue.version() == checkedVersion) {
             return;
         }
         PoolInventory inventory = PoolInventory.of(catalogue, PoolStateWriter.heartbeatMillis(parts));

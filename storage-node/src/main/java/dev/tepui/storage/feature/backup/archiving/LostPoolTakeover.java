@@ -57,8 +57,8 @@ final class LostPoolTakeover implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-lost-pools", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
-}
+        return new Schedule("archive-lost-pools", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+    }
 
     @Override
     public void run() {
@@ -83,7 +83,7 @@ return new Schedule("archive-lost-pools", PERIOD_MILLIS, ArchiveThreads.Lane.CAT
      */
     static void notePredecessors(ArchiveContext parts) {
         PoolFiles own = parts.location().files();
-        if (own.version() > 0 ) {
+        if (own.version() > 0) {
             return;
         }
         List<String> others = own.others().stream().map(PoolFiles::pool).toList();
@@ -188,8 +188,8 @@ return new Schedule("archive-lost-pools", PERIOD_MILLIS, ArchiveThreads.Lane.CAT
                 .filter(tenant -> catalogue.tenants().find(tenant.account()).isEmpty())
                 .toList();
         if (!missing.isEmpty()) {
-parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTenants(missing)));
-}
+            parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTenants(missing)));
+        }
     }
 
     /** Returns whether the pool's backups are in the catalogue now. */
@@ -235,8 +235,7 @@ parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepTe
                 .map(Backup::withoutOwner);
         Stream<Backup> continuous = other.state().tables().stream()
                 .map(table -> table.toBackup(other.files().store(), nowMillis));
-        List<Backup> backups = Stream.concat(described, continuous)
-                .toList();
+        List<Backup> backups = Stream.concat(described, continuous).toList();
         for (List<Backup> some : Batches.of(backups, BACKUPS_AT_ONCE)) {
             parts.threads().await(parts.groups().write(Replica.CATALOGUE, new Command.KeepBackups(some)));
         }

@@ -6,8 +6,8 @@ record PoolStateCleanup(ArchiveContext parts) implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-state-cleanup", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
-}
+        return new Schedule("archive-state-cleanup", PERIOD_MILLIS, ArchiveThreads.Lane.REMOVALS);
+    }
 
     @Override
     public void run() {

@@ -53,8 +53,8 @@ final class PoolStateWriter implements ArchiveTask {
 
     @Override
     public Schedule schedule() {
-return new Schedule("archive-state-noting", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
-}
+        return new Schedule("archive-state-noting", PERIOD_MILLIS, ArchiveThreads.Lane.CATALOGUE);
+    }
 
     @Override
     public boolean isNeededForRecovery() {
@@ -135,8 +135,7 @@ return new Schedule("archive-state-noting", PERIOD_MILLIS, ArchiveThreads.Lane.C
             RestorableTimes times = parts.threads().await(RestorableTimes.of(parts.groups(), table, now));
             if (times.areKnown()) {
                 Archive archive = times.archive(parts.location().files().pool(), table);
-                Backup ended = Backup.ofEndedArchive(table, archive, times.latestMillis(), times.window(), now)
-                        ;
+                Backup ended = Backup.ofEndedArchive(table, archive, times.latestMillis(), times.window(), now);
                 tables.add(new RestorableTable(table, ended.archive(), times.latestMillis(), ended.window()));
             }
         }

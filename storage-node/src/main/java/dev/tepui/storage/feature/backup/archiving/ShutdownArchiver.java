@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.backup.archiving;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.feature.backup.archiving.ShutdownPlan.Step;
 import dev.tepui.storage.feature.backup.file.PoolFiles;
 import dev.tepui.storage.feature.backup.file.PoolState;
@@ -12,6 +11,7 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.FailureReason;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.TaskFailureLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,7 +129,8 @@ public final class ShutdownArchiver {
         if (parts.location().store() == null || !parts.isReady()) {
             return false;
         }
-        return !RecoveryCoverage.protectedTables(parts.catalogue().current().get()).isEmpty();
+        return !RecoveryCoverage.protectedTables(parts.catalogue().current().get())
+                .isEmpty();
     }
 
     private List<Member> members() {

@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.backup.file;
 
-import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 
@@ -25,7 +25,7 @@ final class FileCodec {
 
     static byte[] encode(String name, BinaryWriter content) {
         BinaryWriter out = ZstdBlock.put(new BinaryWriter(256).putByte(VERSION).putString(name), content);
-return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
+        return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
     }
 
     /**
@@ -52,7 +52,7 @@ return out.putInt(Digests.crc32c(out.buffer(), out.size())).toByteArray();
                 throw new EncodingException("it was written under the name " + written);
             }
             return ZstdBlock.get(in, CONTENT_MAX_BYTES);
-        } catch (EncodingException  e) {
+        } catch (EncodingException e) {
             throw damaged(name, e);
         }
     }

@@ -1,10 +1,10 @@
 package dev.tepui.storage.feature.dax.method;
 
-import dev.tepui.storage.wire.error.ApiError;
-import dev.tepui.storage.feature.dax.cbor.TaggedValue;
-import java.util.List;
-import dev.tepui.storage.feature.dax.cbor.CborWriter;
 import dev.tepui.storage.api.access.ItemAccessKind;
+import dev.tepui.storage.feature.dax.cbor.CborWriter;
+import dev.tepui.storage.feature.dax.cbor.TaggedValue;
+import dev.tepui.storage.wire.error.ApiError;
+import java.util.List;
 import java.util.Map;
 
 /** The registry of DAX methods by their protocol numbers. */
@@ -98,8 +98,8 @@ public final class Methods {
     }
 
     /**
-     * Rejects an operation on tables, which DAX does not support either. The Java 1 client sends such requests, and reuses
-     * the connection afterwards, so they must not count as protocol violations.
+     * Rejects an operation on tables, which DAX does not support either. The Java 1 client sends such requests, and
+     * reuses the connection afterwards, so they must not count as protocol violations.
      */
     private record TableOperation(String name, int arguments) implements MetadataMethod {
         @Override
@@ -109,7 +109,8 @@ public final class Methods {
 
         @Override
         public void respond(List<Object> values, NameResolver names, CborWriter out) {
-            throw ApiError.validation(name + " is not available to DAX clients. Use an AWS SDK with the DynamoDB endpoint");
+            throw ApiError.validation(
+                    name + " is not available to DAX clients. Use an AWS SDK with the DynamoDB endpoint");
         }
     }
 }

@@ -46,7 +46,7 @@ public record BulkPutAuthorizer(AccessGate gate, ApiModel model) implements Bulk
     private static RecordCheck recordCheck(PlanAuthorizer plans, Table table) {
         // A plan needs only the table's keys, and none of its limits.
         CapacityAdmission unlimited = new CapacityAdmission(TableCapacities.UNLIMITED.of(table), table.name(), null);
-        TableAccess access = new TableAccess(table, Long.MAX_VALUE,  unlimited);
+        TableAccess access = new TableAccess(table, Long.MAX_VALUE, unlimited);
         return put -> plans.authorize(List.of(ItemPlan.ofWrite(access, put, ReturnValues.NONE)));
     }
 }

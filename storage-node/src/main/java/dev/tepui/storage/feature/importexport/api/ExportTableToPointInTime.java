@@ -32,8 +32,7 @@ record ExportTableToPointInTime(ImportExportJobs exchanges, ExportDescription de
         check(request);
         call.scope().checkBucketOwner(request);
         call.scope().checkDestinations(Destinations.ofFolder(request.string("S3Bucket"), request.string("S3Prefix")));
-        ExportFilter filter =
-                ExportFilterRules.parse(request);
+        ExportFilter filter = ExportFilterRules.parse(request);
         Groups groups = exchanges.backups().groups();
         return exchanges
                 .tables()

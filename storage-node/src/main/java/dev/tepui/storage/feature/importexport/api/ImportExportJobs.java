@@ -1,8 +1,5 @@
 package dev.tepui.storage.feature.importexport.api;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import dev.tepui.storage.wire.shape.TableArn;
 import dev.tepui.storage.api.operation.AccountScope;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
@@ -23,9 +20,12 @@ import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.json.StructureJson;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
+import dev.tepui.storage.wire.shape.TableArn;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Starts and looks up export and import jobs. Thread-safe.
@@ -167,7 +167,8 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
             if (!matcher.matches()
                     || !TableArn.isName(matcher.group(1))
                     || !matcher.group(2).equals(kind)) {
-                throw ApiError.validation("Invalid " + Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + " ARN");
+                throw ApiError.validation(
+                        "Invalid " + Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + " ARN");
             }
             return new ImportExportArn(scope.accountIn(arn).qualify(matcher.group(1)), matcher.group(3));
         }

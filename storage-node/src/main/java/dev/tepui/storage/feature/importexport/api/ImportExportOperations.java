@@ -1,18 +1,18 @@
 package dev.tepui.storage.feature.importexport.api;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletionStage;
-import dev.tepui.storage.wire.shape.Structure;
-import dev.tepui.storage.wire.json.JsonOutput;
-import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.table.TableEncryption;
+import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.wire.json.JsonOutput;
 import dev.tepui.storage.wire.shape.ApiModel;
+import dev.tepui.storage.wire.shape.Structure;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /** Creates the operations for exports and imports. */
 public final class ImportExportOperations {
@@ -65,7 +65,8 @@ public final class ImportExportOperations {
      * @param member the name of the response member with the list
      * @param summary writes one element of the list
      */
-    private record JobList(ImportExportJobs exchanges, String kind, String most, String member, BiConsumer<JsonOutput, Job> summary)
+    private record JobList(
+            ImportExportJobs exchanges, String kind, String most, String member, BiConsumer<JsonOutput, Job> summary)
             implements Operation {
         @Override
         public CompletionStage<ResponseBody> handle(Call call) {

@@ -1,9 +1,8 @@
 package dev.tepui.storage.feature.importexport.format;
 
-import org.apache.commons.io.input.ProxyInputStream;
-import com.github.luben.zstd.ZstdInputStream;
-import com.github.luben.zstd.ZstdIOException;
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdIOException;
+import com.github.luben.zstd.ZstdInputStream;
 import dev.tepui.storage.model.encoding.GzipInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.apache.commons.io.input.ProxyInputStream;
 
 /** The compression of import files. The constants have DynamoDB's names. */
 public enum Compression {
@@ -68,7 +68,7 @@ public enum Compression {
             throw new IOException("The file is a ZIP archive or a workbook; extract it, or save the sheet as CSV");
         }
         boolean isZstd = magic == ZSTD_MAGIC || (magic & ~0xFL) == ZSTD_SKIPPABLE_MAGIC;
-return (magic & 0xFFFF) == GZIP_MAGIC ? GZIP : isZstd ? ZSTD : NONE;
+        return (magic & 0xFFFF) == GZIP_MAGIC ? GZIP : isZstd ? ZSTD : NONE;
     }
 
     /** Decompresses with a bounded window, and explains the errors that a user can correct. */

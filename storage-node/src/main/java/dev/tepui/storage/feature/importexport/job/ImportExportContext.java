@@ -22,8 +22,7 @@ import java.util.Map;
  * @param region the region in ARNs
  * @param access authorizes bulk puts while they run
  */
-public record ImportExportContext(
-        ApiModel model, Provisioning provisioning, String region, BulkPutAccess access) {
+public record ImportExportContext(ApiModel model, Provisioning provisioning, String region, BulkPutAccess access) {
     /** Returns the job implementation for bulk puts. {@code collectionMaxBytes} limits an item collection. */
     public JobWork bulkPuts(PoolMember pool, BackgroundRunner runner, ObjectStores stores, long collectionMaxBytes) {
         return new BulkPutJob(new BulkPutJob.Parts(

@@ -56,7 +56,7 @@ record ImportTableCreator(
         return made;
     }
 
-    /** Keeps a former leader that was paused from creating the table again.  */
+    /** Keeps a former leader that was paused from creating the table again. */
     private CompletionStage<Fence> fence(Job job) {
         return new FencingTokens(tables, groups).next().thenApply(token -> Fence.of("import/" + job.id(), token));
     }

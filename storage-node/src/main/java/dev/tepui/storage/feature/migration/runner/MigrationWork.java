@@ -60,7 +60,13 @@ public final class MigrationWork implements Worker {
      * @param objectStores has the buckets of exports
      * @param model the API model, for parsing exports
      */
-    public MigrationWork(PoolMember pool, BackgroundRunner runner, Function<SourceSettings, SourceTable> sources, ObjectStores objectStores, ApiModel model, AllowedSources allowed) {
+    public MigrationWork(
+            PoolMember pool,
+            BackgroundRunner runner,
+            Function<SourceSettings, SourceTable> sources,
+            ObjectStores objectStores,
+            ApiModel model,
+            AllowedSources allowed) {
         PoolTime clock = pool.clock();
         this.context = new MigrationContext(
                 pool.groups(),

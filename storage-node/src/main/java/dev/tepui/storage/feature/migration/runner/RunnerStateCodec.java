@@ -30,8 +30,8 @@ final class RunnerStateCodec {
 
     /** The sums only save reads, so they yield to the positions of very many shards. */
     static Bytes encode(RunnerState state) {
-Bytes all = write(state);
-return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : write(state.withoutSums());
+        Bytes all = write(state);
+        return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : write(state.withoutSums());
     }
 
     private static Bytes write(RunnerState state) {
@@ -47,8 +47,8 @@ return all.array().length <= MigrationCheckpoint.POSITION_MAX_BYTES ? all : writ
             put(out, verification);
         }
         put(out, state.unapplied());
-LateChanges late = state.late();
-put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapplied());
+        LateChanges late = state.late();
+        put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapplied());
         return new Bytes(out.toByteArray());
     }
 
@@ -97,7 +97,7 @@ put(out.putVarint(late.arrivedMillis()).putVarint(late.readMillis()), late.unapp
     }
 
     private static void put(BinaryWriter out, RunnerState.Verification verification) {
-put(out.putOptionalString(verification.token()), verification.source());
+        put(out.putOptionalString(verification.token()), verification.source());
         put(out, verification.target());
         out.putVarint(verification.differences()).putBoolean(verification.sums() != null);
         if (verification.sums() != null) {
@@ -107,7 +107,7 @@ put(out.putOptionalString(verification.token()), verification.source());
     }
 
     private static void put(BinaryWriter out, RunnerState.Unapplied unapplied) {
-out.putVarint(unapplied.count()).putStrings(unapplied.records());
+        out.putVarint(unapplied.count()).putStrings(unapplied.records());
     }
 
     private static void put(BinaryWriter out, List<Segment> segments) {

@@ -48,7 +48,8 @@ final class AntiEntropyCodec {
                 out.putVarint(find.items().size());
                 for (ItemVersionSummary item : find.items()) {
                     VersionTimestampCodec.put(out.putBytes(item.key().array()), item.stamp())
-                            .putBoolean(item.exists()).putLong(item.digest());
+                            .putBoolean(item.exists())
+                            .putLong(item.digest());
                 }
             }
         }
@@ -59,24 +60,19 @@ final class AntiEntropyCodec {
     static AntiEntropyQuery decode(byte[] bytes) {
         BinaryReader in = new BinaryReader(bytes);
         int kind = kind(in, List.of(SUM_WITH_CONTENT, FIND_WITH_CONTENT));
-String table = in.getString();
+        String table = in.getString();
         String tableId = in.getString();
         AntiEntropyQuery question = kind == SUM_WITH_CONTENT
                 ? new AntiEntropyQuery.Sum(table, tableId, in.getVarint(), in.getOptional())
                 : new AntiEntropyQuery.Find(
-                        table,
-                        tableId,
-                        in.getList(ItemBatchCodec.ITEMS_MAX, AntiEntropyCodec::getItem));
+                        table, tableId, in.getList(ItemBatchCodec.ITEMS_MAX, AntiEntropyCodec::getItem));
         in.expectEnd();
         return question;
     }
 
     private static ItemVersionSummary getItem(BinaryReader in) {
         return new ItemVersionSummary(
-                new Bytes(in.getBytes()),
-                VersionTimestampCodec.getTimestamp(in),
-                in.getBoolean(),
-                in.getLong());
+                new Bytes(in.getBytes()), VersionTimestampCodec.getTimestamp(in), in.getBoolean(), in.getLong());
     }
 
     static byte[] encode(AntiEntropyQuery.Response response) {
@@ -104,7 +100,7 @@ String table = in.getString();
     static AntiEntropyQuery.Response decodeResponse(byte[] bytes) {
         BinaryReader in = new BinaryReader(bytes);
         int kind = kind(in, List.of(SUM, FIND, FIND_WITH_CONTENT));
-AntiEntropyQuery.Response response = kind == SUM
+        AntiEntropyQuery.Response response = kind == SUM
                 ? new AntiEntropyQuery.Sums(
                         new SliceDigests(LongStream.generate(in::getLong)
                                 .limit(SliceDigests.COUNT)
@@ -126,8 +122,7 @@ AntiEntropyQuery.Response response = kind == SUM
     private static int kind(BinaryReader in, List<Integer> known) {
         int version = in.getByte();
         int kind = in.getByte();
-        if (version != VERSION
-                || !known.contains(kind)) {
+        if (version != VERSION || !known.contains(kind)) {
             throw new EncodingException(
                     "this release does not support anti-entropy messages of version " + version + " and kind " + kind);
         }

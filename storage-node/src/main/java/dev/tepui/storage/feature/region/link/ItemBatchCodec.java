@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.region.link;
 
-import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.encoding.ZstdBlock;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.region.ItemBatch;
@@ -37,7 +37,8 @@ final class ItemBatchCodec {
     private ItemBatchCodec() {}
 
     static byte[] encode(ItemBatch batch) {
-        return ZstdBlock.put(new BinaryWriter(256).putByte(VERSION), content(batch)).toByteArray();
+        return ZstdBlock.put(new BinaryWriter(256).putByte(VERSION), content(batch))
+                .toByteArray();
     }
 
     static BinaryWriter content(ItemBatch batch) {

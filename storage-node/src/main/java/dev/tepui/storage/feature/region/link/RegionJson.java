@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.region.link;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.tepui.storage.model.pool.Fence;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionHandshake.Link;
@@ -56,9 +56,9 @@ public final class RegionJson {
                 .beginObject()
                 .member(REGION, handshake.region())
                 .member("nowMillis", handshake.nowMillis());
-if (handshake.poolVersion() > 0) {
-out.member(POOL_VERSION, handshake.poolVersion());
-}
+        if (handshake.poolVersion() > 0) {
+            out.member(POOL_VERSION, handshake.poolVersion());
+        }
         if (!handshake.restores().isEmpty()) {
             out.name(RESTORES).beginArray();
             handshake.restores().forEach(restore -> write(out, restore));
@@ -141,7 +141,8 @@ out.member(POOL_VERSION, handshake.poolVersion());
     static RegionHandshake handshakeResponse(Buffer body) {
         RegionHandshake response = handshake(body);
         if (response.poolVersion() < PoolVersion.PREVIOUS) {
-            throw new IllegalArgumentException("the pool in " + response.region() + " has a version below " + PoolVersion.PREVIOUS + "; upgrade it");
+            throw new IllegalArgumentException("the pool in " + response.region() + " has a version below "
+                    + PoolVersion.PREVIOUS + "; upgrade it");
         }
         return response;
     }

@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
  *       and resends the ones that are still missing.
  * </ol>
  *
- * <p>Item content is compared too. If version timestamps are equal, the content with the
- * greater digest wins, and the region that has it resends it with a new version timestamp.
+ * <p>Item content is compared too. If version timestamps are equal, the content with the greater digest wins, and the
+ * region that has it resends it with a new version timestamp.
  *
  * <p>Each region finds only its own versions that others lack; together, the regions find all differences. While
  * scanning the local items, the run purges tombstones that earlier runs have shown to be no longer needed. Blocks its
@@ -94,8 +94,8 @@ final class AntiEntropyRun {
     }
 
     private final Groups groups;
-private final RegionLink link;
-private final Waiter waiter;
+    private final RegionLink link;
+    private final Waiter waiter;
     private final Table table;
     private final TableVersionScanner places;
     private final long beforeMillis;
@@ -110,8 +110,8 @@ private final Waiter waiter;
      */
     AntiEntropyRun(Groups groups, RegionLink link, Waiter waiter, Table table, long beforeMillis) {
         this.groups = groups;
-this.link = link;
-this.waiter = waiter;
+        this.link = link;
+        this.waiter = waiter;
         this.table = table;
         this.places = new TableVersionScanner(groups, table);
         this.beforeMillis = beforeMillis;
@@ -146,8 +146,7 @@ this.waiter = waiter;
         Bytes next = null;
         do {
             long begun = waiter.nowMillis();
-            TableVersionScanner.Page page = waiter
-                    .await(places.from(next));
+            TableVersionScanner.Page page = waiter.await(places.from(next));
             use.accept(page);
             next = page.next();
             waiter.rest(begun);
@@ -182,9 +181,7 @@ this.waiter = waiter;
                 .map(StampedPlace::place)
                 .toList();
         if (!forgotten.isEmpty()) {
-            waiter
-                    .await(places.write(
-                            page.group(), new Command.ForgetStamps(table.number(), forgotten, forgetMillis)));
+            waiter.await(places.write(page.group(), new Command.ForgetStamps(table.number(), forgotten, forgetMillis)));
         }
     }
 
@@ -193,8 +190,7 @@ this.waiter = waiter;
         Bytes next = null;
         do {
             long begun = waiter.nowMillis();
-            AntiEntropyQuery.Sum question =
-                    new AntiEntropyQuery.Sum(table.name(), other.tableId(), beforeMillis, next);
+            AntiEntropyQuery.Sum question = new AntiEntropyQuery.Sum(table.name(), other.tableId(), beforeMillis, next);
             if (!(ask(other, question) instanceof AntiEntropyQuery.Sums part)) {
                 throw new UnreachableException(other.region() + " sent an unexpected response");
             }
@@ -286,9 +282,8 @@ this.waiter = waiter;
         String capture = ConsumerPropagationStep.captureOf(other);
         for (int poll = 0; poll < POLLS_MAX; poll++) {
             waiter.settle();
-            long oldest = waiter
-                    .await(Backlog.of(groups, table.number(), capture))
-                    .oldestAtMillis();
+            long oldest =
+                    waiter.await(Backlog.of(groups, table.number(), capture)).oldestAtMillis();
             boolean isSent = oldest == 0 || oldest > beforeMillis + SKEW_MILLIS;
             if (isSent && !waiter.await(new ReplicationProgress(groups, table, other).isCopying())) {
                 return;

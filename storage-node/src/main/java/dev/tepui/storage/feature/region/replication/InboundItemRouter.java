@@ -95,8 +95,7 @@ public final class InboundItemRouter {
                         "an item was written more than " + RegionConsumer.AHEAD_MAX_MILLIS / 1_000
                                 + " s ahead of the receiving region's clock; check the clocks of both regions");
             }
-            items.add(new ArrivedItem(
-                    key.hash(), version, version.stamp().origin(sender)));
+            items.add(new ArrivedItem(key.hash(), version, version.stamp().origin(sender)));
         }
         return items;
     }

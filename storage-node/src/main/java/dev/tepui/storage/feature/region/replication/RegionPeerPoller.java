@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.region.replication;
 
-import dev.tepui.storage.task.Stages;
-import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
@@ -21,7 +19,9 @@ import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Stages;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class RegionPeerPoller extends PeriodicWorker {
             PoolTime poolTime,
             Scheduler scheduler,
             SharedSettingsSync settings) {
-super("region-peer-polling", PERIOD_MILLIS, scheduler);
+        super("region-peer-polling", PERIOD_MILLIS, scheduler);
         this.here = here;
         this.link = link;
         this.groups = groups;
@@ -117,13 +117,12 @@ super("region-peer-polling", PERIOD_MILLIS, scheduler);
         this.poolTime = poolTime;
         this.scheduler = scheduler;
         this.settings = settings;
-        
     }
 
     @Override
     protected CompletionStage<Void> round() {
         Catalogue catalogue = this.tables.current();
-        if (!leads.getAsBoolean() ) {
+        if (!leads.getAsBoolean()) {
             peerStates.clear();
             leavingSince.clear();
             return CompletableFuture.completedFuture(null);
@@ -203,13 +202,7 @@ super("region-peer-polling", PERIOD_MILLIS, scheduler);
                         Set<String> kept = this.tables.current().supports(PoolFeature.UNDOABLE_DELETIONS)
                                 ? response.kept()
                                 : Set.of();
-                        return new PeerState(
-                                byName(response),
-                                asked,
-                                Set.of(),
-                                now,
-                                response.restores(),
-                                kept);
+                        return new PeerState(byName(response), asked, Set.of(), now, response.restores(), kept);
                     }
                     return before == null
                             ? new PeerState(Map.of(), Set.of(), asked, now, List.of(), Set.of())

@@ -90,7 +90,7 @@ public final class RegionRequestHandler implements RegionHost {
                 case RegionRequest.Name name -> nameAfterReplication(region, name, table, attemptOrNull);
                 case RegionRequest.Delete ignored -> delete(region, table, attemptOrNull);
                 case RegionRequest.Fenced(var fenced, var fence) ->
-tables.raise(fence).thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(fence)));
+                    tables.raise(fence).thenCompose(raised -> asked(region, fenced, Attempt.fencedBy(fence)));
             };
         });
     }

@@ -13,11 +13,7 @@ import java.util.Set;
  * @param kept the IDs of the deleted tables that it keeps
  */
 record RemoteReplicaView(
-        boolean isAsked,
-        boolean hasResponded,
-        SharedTable table,
-        long silentMillis,
-        Set<String> kept) {
+        boolean isAsked, boolean hasResponded, SharedTable table, long silentMillis, Set<String> kept) {
     /** The view of a region that keeps no deleted table. */
     RemoteReplicaView(boolean isAsked, boolean hasResponded, SharedTable table, long silentMillis) {
         this(isAsked, hasResponded, table, silentMillis, Set.of());

@@ -102,13 +102,14 @@ public final class SharedSettingsSync {
     private String conflict(TableReplicas replicas, String region, SharedTable there) {
         Settings own = replicas.settings();
         if (own.versions() == null || there.settings().versions() == null) {
-return null;
-}
-Settings theirs = settings(there);
+            return null;
+        }
+        Settings theirs = settings(there);
         if (theirs == null) {
             return "That region has settings that this region does not support";
         }
-        boolean isSettled =  takesNothing(own, theirs, replicas.versioning().region()) && takesNothing(theirs, own, region);
+        boolean isSettled =
+                takesNothing(own, theirs, replicas.versioning().region()) && takesNothing(theirs, own, region);
         List<String> differences = own.wanted().differencesTo(theirs.wanted());
         return isSettled && !differences.isEmpty()
                 ? "That region has different settings: " + String.join(", ", differences)
@@ -127,10 +128,14 @@ Settings theirs = settings(there);
         RegionHandshake.Settings announced = there.settings();
         try {
             TableDefinition reported = definitions.read(announced.definition().getBytes(StandardCharsets.UTF_8));
-            TableDefinition wanted = reported.ofExisting().withVectorIndexes(reported.options().vectorIndexes());
+            TableDefinition wanted =
+                    reported.ofExisting().withVectorIndexes(reported.options().vectorIndexes());
             return new Settings(announced.stamp(), SharedSettings.of(wanted), announced.versions(), null);
         } catch (ApiError rejected) {
-            LOG.debug("rejected the table settings of another region table={} reason={}", there.name(), rejected.getMessage());
+            LOG.debug(
+                    "rejected the table settings of another region table={} reason={}",
+                    there.name(),
+                    rejected.getMessage());
             return null;
         }
     }
@@ -143,14 +148,13 @@ Settings theirs = settings(there);
 
     /** The table's replication state after merging the settings that the other regions announce. */
     TableReplicas latest(String tableId, TableReplicas replicas, Map<String, RemoteReplicaView> others) {
-        if (replicas.settings() == null ) {
-return replicas;
+        if (replicas.settings() == null) {
+            return replicas;
         }
         Settings merged = replicas.settings().versioned();
         for (TableReplica replica : replicas.joined()) {
             SharedTable there = joined(replica, others);
-            Settings theirs =
-                    there != null && isNews(there.settings(), merged) ? settings(there) : null;
+            Settings theirs = there != null && isNews(there.settings(), merged) ? settings(there) : null;
             if (theirs != null) {
                 merged = SettingsMerge.merge(
                         merged, theirs, replicas.versioning().region());
@@ -161,8 +165,10 @@ return replicas;
 
     /** A region that has just begun to replicate announces the versions of its settings after its next round. */
     private static boolean isNews(RegionHandshake.Settings thereOrNull, Settings here) {
-        return thereOrNull != null && thereOrNull.versions() != null
-                && (!thereOrNull.versions().equals(here.versions()) || thereOrNull.stamp().isLaterThan(here.stamp()));
+        return thereOrNull != null
+                && thereOrNull.versions() != null
+                && (!thereOrNull.versions().equals(here.versions())
+                        || thereOrNull.stamp().isLaterThan(here.stamp()));
     }
 
     /** Takes one step towards the latest settings. Never fails. */

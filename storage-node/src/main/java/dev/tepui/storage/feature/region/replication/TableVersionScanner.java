@@ -124,7 +124,8 @@ record TableVersionScanner(Groups groups, Table table) {
                         Collectors.mapping(KeyCodec.Key::position, Collectors.toList())));
         Map<Bytes, ReadReply.StampedPlace> present = new ConcurrentHashMap<>();
         CompletableFuture<?>[] reads = byGroup.entrySet().stream()
-                .map(part -> readDigests(part.getKey(), part.getValue(), present).toCompletableFuture())
+                .map(part ->
+                        readDigests(part.getKey(), part.getValue(), present).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         return CompletableFuture.allOf(reads).thenApply(read -> {
             List<Integer> missing = new ArrayList<>();
@@ -134,9 +135,7 @@ record TableVersionScanner(Groups groups, Table table) {
                 ReadReply.StampedPlace own = present.get(keys.get(at).position());
                 if (item.isMissingAt(own == null ? null : own.stamp())) {
                     missing.add(at);
-                } else if ( own != null
-                        && own.stamp().equals(item.stamp())
-                        && own.digest() != item.digest()) {
+                } else if (own != null && own.stamp().equals(item.stamp()) && own.digest() != item.digest()) {
                     conflicts.add(new AntiEntropyQuery.Conflict(at, own.digest()));
                 }
             }

@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.sink.consumer;
 
-import java.util.function.Function;
-import io.cloudevents.CloudEvent;
 import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.Leadership;
 import dev.tepui.storage.feature.sink.destination.Destination;
@@ -15,9 +13,11 @@ import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.wire.json.FilterCriteria;
+import io.cloudevents.CloudEvent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** A sink with its destinations and compiled filters, shared by the groups that this member leads. Thread-safe. */
 final class OpenSink {
@@ -149,7 +149,8 @@ final class OpenSink {
      *
      * @param secretName the Secret with the credentials for {@code url}, or null
      */
-    private record CloudEventsDestination(HttpSender sender, StreamSink sink, ChangeEvents events, String url, String secretName)
+    private record CloudEventsDestination(
+            HttpSender sender, StreamSink sink, ChangeEvents events, String url, String secretName)
             implements Destination {
         @Override
         public CompletionStage<SendOutcome> send(Leadership from, List<Change> changes) {
@@ -157,7 +158,8 @@ final class OpenSink {
         }
 
         @Override
-        public CompletionStage<SendOutcome> deadLetter(Leadership from, List<Change> changes, SendOutcome.Failed reason) {
+        public CompletionStage<SendOutcome> deadLetter(
+                Leadership from, List<Change> changes, SendOutcome.Failed reason) {
             String failed = sink.endpoint().target().describe();
             return post(changes, change -> events.deadLetter(from.group(), change, reason, failed));
         }

@@ -12,8 +12,7 @@ public interface Poster {
      * @param functionError the header X-Amz-Function-Error; null when there is none
      * @param body at most the first {@link Post#responseBytesMax} bytes
      */
-    record Response(int status, String retryAfter, String functionError, Bytes body) {
-    }
+    record Response(int status, String retryAfter, String functionError, Bytes body) {}
 
     /** Sends a request. Completes exceptionally on a timeout, although the request may have arrived. */
     CompletionStage<Response> post(Post post);

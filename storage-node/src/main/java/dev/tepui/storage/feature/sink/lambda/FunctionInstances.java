@@ -1,11 +1,11 @@
 package dev.tepui.storage.feature.sink.lambda;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Claim;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Claimed;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Presence;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Result;
 import dev.tepui.storage.feature.sink.lambda.FunctionMessage.Wake;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -170,13 +170,7 @@ public final class RaftConsensus implements Consensus {
         purge = new LogPurge(settings, store, replicas.values(), verification::verifySnapshot);
         heartbeats = new HeartbeatSender(settings, replicas.values(), connector.connections());
         recovery = new RaftRecovery(
-                settings,
-                store,
-                handshakeVerifier,
-                messenger,
-                replicas.values(),
-                this::emptiedLog,
-                wallMillis);
+                settings, store, handshakeVerifier, messenger, replicas.values(), this::emptiedLog, wallMillis);
     }
 
     private BootstrappedLog emptiedLog(int group) {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.store.rocksdb;
 
-import java.util.Collections;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.tepui.storage.group.encryption.DataKey;
 import dev.tepui.storage.group.encryption.PoolKeyException;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,11 @@ final class FileImports {
     /** @param copyKey null if the received values are plain */
     private record Rewriting(DataKey copyKey, Pacer pacer) {}
 
-    private final Set<Version> verified = Collections.newSetFromMap(Caffeine.newBuilder().maximumSize(VERIFIED_MAX).executor(Runnable::run).<Version, Boolean>build().asMap());
+    private final Set<Version> verified = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(VERIFIED_MAX)
+            .executor(Runnable::run)
+            .<Version, Boolean>build()
+            .asMap());
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final StoredValues values;

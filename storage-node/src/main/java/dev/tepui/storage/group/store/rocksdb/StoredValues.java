@@ -91,7 +91,7 @@ final class StoredValues {
 
     /** Returns the stored form of a value. Call only between {@link #beginWriting} and {@link #endWriting}. */
     byte[] seal(Family family, byte[] key, byte[] value) {
-        if (ring == null || value.length == 0 ) {
+        if (ring == null || value.length == 0) {
             return value;
         }
         KeyName name = keyName(family, key);
@@ -109,7 +109,7 @@ final class StoredValues {
 
     /** Returns a new key for an export, or empty if the export is unencrypted. */
     Optional<KeyRing.Parcel> newParcel() {
-        return ring == null  ? Optional.empty() : ring.newParcel();
+        return ring == null ? Optional.empty() : ring.newParcel();
     }
 
     void beginWriting() {

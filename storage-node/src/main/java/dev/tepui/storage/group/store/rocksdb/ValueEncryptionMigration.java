@@ -83,12 +83,12 @@ final class ValueEncryptionMigration implements EncryptedFiles {
 
     @Override
     public boolean encryptMore(int bytes) {
-        if ( source.integrity().hasDamagedFiles()) {
+        if (source.integrity().hasDamagedFiles()) {
             return true;
         }
         if (family < 0) {
-load();
-}
+            load();
+        }
         long began = System.nanoTime();
         long left = bytes;
         while (left > 0 && family < families.size() && System.nanoTime() - began < CALL_NANOS) {

@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.control.catalogue;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.command.CatalogueCommand;
 import dev.tepui.storage.model.command.Command;
@@ -10,6 +9,7 @@ import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +38,8 @@ public record AllGroups(Groups groups, GroupLayout layout) {
 
     /** Completes when each of them has a leader with quorum; fails otherwise. */
     public CompletionStage<Void> probe() {
-        return Stages.all(IntStream.range(0, layout.count())
-                .mapToObj(group -> groups.read(group, new Read.GetTime(0), true)));
+        return Stages.all(
+                IntStream.range(0, layout.count()).mapToObj(group -> groups.read(group, new Read.GetTime(0), true)));
     }
 
     /** Completes with the latest of their group times, read consistently. */

@@ -63,7 +63,10 @@ public record Backups(
                 : new BackupBarrier(groups, poolTime).place(backup, catalogue);
     }
 
-    /** Returns the command that aborts a backup in progress. The previous release cannot record a failure, and removes it. */
+    /**
+     * Returns the command that aborts a backup in progress. The previous release cannot record a failure, and removes
+     * it.
+     */
     public static Command abortion(Backup backup, String reason, Catalogue catalogue) {
         return catalogue.supports(PoolFeature.BACKUP_UNDO_LOGS)
                 ? new Command.FailBackup(backup.id(), reason)

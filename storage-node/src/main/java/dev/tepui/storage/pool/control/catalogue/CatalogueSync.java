@@ -1,10 +1,10 @@
 package dev.tepui.storage.pool.control.catalogue;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
+import dev.tepui.storage.task.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -30,8 +30,8 @@ public record CatalogueSync(Tables tables, Supplier<List<Member>> members, Membe
     public CompletionStage<Void> awaitOthers() {
         return Stages.all(members.get().stream()
                         .filter(member -> !member.address().equals(self.address()))
-                        .map(member -> messenger
-                                .send(member.address(), MessageKind.CATALOGUE_SYNC.withoutBody(), TIMEOUT)))
+                        .map(member ->
+                                messenger.send(member.address(), MessageKind.CATALOGUE_SYNC.withoutBody(), TIMEOUT)))
                 .exceptionally(unreachable -> null);
     }
 }

@@ -76,8 +76,7 @@ public final class FinalBackupStep {
                     ? keep(
                             table,
                             Backup.ofEndedArchive(
-                                            table, times.archive(pool.get(), table), moment, times.window(), moment)
-                                    )
+                                    table, times.archive(pool.get(), table), moment, times.window(), moment))
                     : CompletableFuture.completedFuture(false);
         });
     }

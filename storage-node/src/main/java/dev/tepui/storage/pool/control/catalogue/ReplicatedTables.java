@@ -254,9 +254,7 @@ public final class ReplicatedTables implements Tables {
                         .thenCompose(rejection -> rejection == null
                                 ? rejectionOfItems(present)
                                 : CompletableFuture.completedFuture(rejection)),
-                scaling == null
-                        ? declaration
-                        : new Command.DeclareScaledTable(declaration, targets(declaration)));
+                scaling == null ? declaration : new Command.DeclareScaledTable(declaration, targets(declaration)));
     }
 
     /** A migration checks this again once the table is closed. Checking first avoids closing a table that is in use. */
@@ -300,9 +298,12 @@ public final class ReplicatedTables implements Tables {
                 migration);
     }
 
-    /** Returns the regions of a definition except this one, since all regions use the same manifest; null if unspecified. */
+    /**
+     * Returns the regions of a definition except this one, since all regions use the same manifest; null if
+     * unspecified.
+     */
     private List<String> otherRegions(TableDefinition definition) {
-        return definition.options().replicas() == null 
+        return definition.options().replicas() == null
                 ? null
                 : definition.replicas().stream()
                         .filter(region -> !region.equals(identity.region()))

@@ -84,8 +84,7 @@ public interface Tables {
 
     /**
      * Returns a view whose declaration also sets the table's autoscaling targets; see
-     * {@code command.Command.DeclareScaledTable}.  Valid for one
-     * declaration.
+     * {@code command.Command.DeclareScaledTable}. Valid for one declaration.
      *
      * @param wanted all autoscaling targets of the table; null if unspecified
      */

@@ -289,7 +289,7 @@ public final class OperatorProvisioning implements Provisioning {
         if (fence != null) {
             headers.add("Tepui-Fence", fence.text());
         }
-        if (tableOrNull != null ) {
+        if (tableOrNull != null) {
             headers.add("Tepui-Table-Id", tableOrNull.id());
         }
         return headers;

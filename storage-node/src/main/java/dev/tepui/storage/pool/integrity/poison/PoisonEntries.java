@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.integrity.poison;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.encoding.BinaryReader;
@@ -14,6 +13,7 @@ import dev.tepui.storage.pool.member.message.MessageDispatcher;
 import dev.tepui.storage.pool.member.message.MessageKind;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.task.Scheduler;
+import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Worker;
 import java.time.Duration;
 import java.util.Collection;
@@ -137,8 +137,7 @@ public final class PoisonEntries implements Worker {
     private CompletionStage<Void> poll() {
         Collection<PoisonEntry> entries = replicas.entries().values();
         polled.values().removeIf(stop -> !entries.contains(stop.entry()));
-        return Stages.all(entries.stream()
-                .map(entry -> CompletableFuture.runAsync(() -> resolve(entry), poller)));
+        return Stages.all(entries.stream().map(entry -> CompletableFuture.runAsync(() -> resolve(entry), poller)));
     }
 
     private void resolve(PoisonEntry entry) {

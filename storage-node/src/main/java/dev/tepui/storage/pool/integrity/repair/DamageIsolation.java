@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.integrity.repair;
 
-import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -10,6 +9,7 @@ import dev.tepui.storage.model.pool.MemberList.Member;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.integrity.damage.Incidents;
 import dev.tepui.storage.pool.member.membership.NodeDirectory;
+import dev.tepui.storage.task.Stages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

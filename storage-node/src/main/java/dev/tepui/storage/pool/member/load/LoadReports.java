@@ -137,9 +137,7 @@ public final class LoadReports {
         long now = scheduler.nowMillis();
         Long shifted = shiftedAtMillis.get(group);
         boolean isPropagating = shifted != null && now - shifted < PROPAGATION_MILLIS;
-        return isPropagating
-                ? Optional.empty()
-                : Optional.of(agreed().shifts().leader(placement, group));
+        return isPropagating ? Optional.empty() : Optional.of(agreed().shifts().leader(placement, group));
     }
 
     /** Registers the handler of other members' load reports. */
@@ -175,7 +173,7 @@ public final class LoadReports {
             measuredAtMillis = now;
             reported = false;
         }
-        if (!reported ) {
+        if (!reported) {
             report();
         }
     }

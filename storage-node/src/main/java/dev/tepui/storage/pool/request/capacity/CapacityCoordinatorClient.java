@@ -26,10 +26,10 @@ public final class CapacityCoordinatorClient implements Consumption {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Supplier<String> leader;
-private final LongSupplier ledTerm;
-private final Messenger messenger;
-private final Scheduler scheduler;
-private final Supplier<Catalogue> catalogue;
+    private final LongSupplier ledTerm;
+    private final Messenger messenger;
+    private final Scheduler scheduler;
+    private final Supplier<Catalogue> catalogue;
     private long term;
     private CapacityCoordinator coordinator;
 
@@ -40,12 +40,17 @@ private final Supplier<Catalogue> catalogue;
      * @param ledTerm the Raft term in which this node leads the catalogue; 0 if it does not lead
      * @param catalogue the catalogue as known to this node
      */
-    public CapacityCoordinatorClient(Supplier<String> leader, LongSupplier ledTerm, Messenger messenger, Scheduler scheduler, Supplier<Catalogue> catalogue) {
+    public CapacityCoordinatorClient(
+            Supplier<String> leader,
+            LongSupplier ledTerm,
+            Messenger messenger,
+            Scheduler scheduler,
+            Supplier<Catalogue> catalogue) {
         this.leader = leader;
-this.ledTerm = ledTerm;
-this.messenger = messenger;
-this.scheduler = scheduler;
-this.catalogue = catalogue;
+        this.ledTerm = ledTerm;
+        this.messenger = messenger;
+        this.scheduler = scheduler;
+        this.catalogue = catalogue;
     }
 
     /** Returns the coordinator of the current term, or null if it is on another node. */
@@ -53,8 +58,7 @@ this.catalogue = catalogue;
         long now = ledTerm.getAsLong();
         if (now != term) {
             term = now;
-            coordinator =
-                    now == 0 ? null : new CapacityCoordinator(scheduler.nowMillis());
+            coordinator = now == 0 ? null : new CapacityCoordinator(scheduler.nowMillis());
         }
         return coordinator;
     }
@@ -63,11 +67,10 @@ this.catalogue = catalogue;
     CompletionStage<List<Response>> report(UsageReport question) {
         CapacityCoordinator here = coordinator();
         if (here != null) {
-            return CompletableFuture.completedFuture(
-                    here.respond(question, scheduler.nowMillis()));
+            return CompletableFuture.completedFuture(here.respond(question, scheduler.nowMillis()));
         }
         String address = leader.get();
-if (address == null ) {
+        if (address == null) {
             return CompletableFuture.failedFuture(new NotSentException("no capacity coordinator is available"));
         }
         return messenger.send(address, question.encode(), TIMEOUT).thenApply(Response::decode);
@@ -83,8 +86,8 @@ if (address == null ) {
         CapacityCoordinator here = coordinator();
         return here == null
                 ? CompletableFuture.failedFuture(new NotSentException("this member is not the capacity coordinator"))
-                : CompletableFuture.completedFuture(Response.encode(here.respond(
-                        UsageReport.decode(message), scheduler.nowMillis())));
+                : CompletableFuture.completedFuture(
+                        Response.encode(here.respond(UsageReport.decode(message), scheduler.nowMillis())));
     }
 
     @Override
@@ -102,8 +105,6 @@ if (address == null ) {
             }
             number = index.number();
         }
-        return here.lastMinutes(
-                new BudgetId(number, BudgetId.Kind.OWN, of.units()),
-                scheduler.nowMillis());
+        return here.lastMinutes(new BudgetId(number, BudgetId.Kind.OWN, of.units()), scheduler.nowMillis());
     }
 }

@@ -68,8 +68,7 @@ public final class ForwardedRequests {
         try {
             byte[] body = Frame.body(message);
             return switch (MessageKind.of(message)) {
-                case WRITE_INDEXED ->
-                    write(group, body, time);
+                case WRITE_INDEXED -> write(group, body, time);
                 case READ_CONSISTENT -> {
                     Read read = ReadCodec.decodeRead(body);
                     yield behindBarrier(
@@ -95,8 +94,7 @@ public final class ForwardedRequests {
         }
     }
 
-    private CompletionStage<Frame.Response> write(
-            int group, byte[] request, Timeline time) {
+    private CompletionStage<Frame.Response> write(int group, byte[] request, Timeline time) {
         Optional<Replica> replica = router.local().replica(group);
         if (replica.isEmpty() || !replica.get().isLeader()) {
             return notLeader(group, replica);
@@ -111,7 +109,8 @@ public final class ForwardedRequests {
                 return Frame.respond(Status.UNKNOWN, "proposal failed: " + FailureText.of(failure));
             }
             return switch (outcome) {
-                case Replica.Applied applied -> Frame.respond(Status.OK, Frame.indexed(applied.index(), applied.reply()));
+                case Replica.Applied applied ->
+                    Frame.respond(Status.OK, Frame.indexed(applied.index(), applied.reply()));
                 case Replica.Rejected rejected -> Frame.respond(Status.REJECTED, rejected.reason());
                 case Replica.Unknown unknown -> Frame.respond(Status.UNKNOWN, unknown.reason());
             };

@@ -41,7 +41,7 @@ final class FreshnessWait {
      * not have its successor's.
      */
     byte[] request(byte[] read, boolean acceptsStale) {
-        return acceptsStale 
+        return acceptsStale
                 ? Frame.request(MessageKind.READ_EVENTUAL, group, read)
                 : Frame.request(
                         MessageKind.READ_FRESH,

@@ -1,9 +1,9 @@
 package dev.tepui.storage.pool.request.placement;
 
-import java.util.concurrent.CompletableFuture;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.model.pool.PoolVersion;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  */
 public final class Placements implements Supplier<Placement> {
     /** Why a member serves nothing before {@link #supportedVersion}. */
-    public static final String UNSUPPORTED_VERSION = "the pool has not raised its version to " + PoolVersion.PREVIOUS + " yet";
+    public static final String UNSUPPORTED_VERSION =
+            "the pool has not raised its version to " + PoolVersion.PREVIOUS + " yet";
 
     private final CompletableFuture<Void> supportedVersion = new CompletableFuture<>();
     private volatile Placement current;
@@ -52,5 +53,4 @@ public final class Placements implements Supplier<Placement> {
     public CompletableFuture<Void> supportedVersion() {
         return supportedVersion;
     }
-
 }

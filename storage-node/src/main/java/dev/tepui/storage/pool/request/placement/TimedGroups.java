@@ -20,5 +20,4 @@ record TimedGroups(Router groups, Timeline request) implements ForwardingGroups 
     public CompletionStage<ReadReply> read(int group, Read read, boolean consistent) {
         return request.branch(time -> groups.read(group, read, consistent, time));
     }
-
 }

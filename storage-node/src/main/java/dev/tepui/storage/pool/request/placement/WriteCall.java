@@ -76,14 +76,11 @@ final class WriteCall extends RoutedCall<Reply> {
         }
         Duration timeout = router.attemptTimeout(deadlineMillis);
         router.messenger()
-                .send(
-                        target,
-                        Frame.request(MessageKind.WRITE_INDEXED, group, request),
-                        timeout)
+                .send(target, Frame.request(MessageKind.WRITE_INDEXED, group, request), timeout)
                 .whenComplete((response, failure) -> onResponse(target, response, failure));
     }
 
-    private void onResponse(String target,  byte[] bytes, Throwable failure) {
+    private void onResponse(String target, byte[] bytes, Throwable failure) {
         if (failure != null) {
             router.targets().forgetLeader(group, target);
             Throwable cause = Stages.unwrap(failure);
@@ -98,7 +95,7 @@ final class WriteCall extends RoutedCall<Reply> {
         byte[] reply;
         try {
             response = parse(target, bytes);
-            reply =  response.status() == Frame.Status.OK ? learnIndex(response.body()) : response.body();
+            reply = response.status() == Frame.Status.OK ? learnIndex(response.body()) : response.body();
         } catch (IllegalArgumentException garbage) {
             retryUncertain(target + ": " + garbage.getMessage());
             return;

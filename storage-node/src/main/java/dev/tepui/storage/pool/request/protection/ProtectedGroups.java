@@ -1,9 +1,9 @@
 package dev.tepui.storage.pool.request.protection;
 
-import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.model.command.Attempt;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.Timeline;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,9 @@ import java.util.function.Predicate;
  * @param tooManyVectors whether a command would add vectors that do not fit in memory, see {@link VectorWrites}
  * @param quotas whether a table must not grow
  */
-public record ProtectedGroups(Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, StorageQuotas quotas) implements ForwardingGroups {
+public record ProtectedGroups(
+        Groups groups, IntPredicate tooLow, Predicate<Command> tooManyVectors, StorageQuotas quotas)
+        implements ForwardingGroups {
 
     @Override
     public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {

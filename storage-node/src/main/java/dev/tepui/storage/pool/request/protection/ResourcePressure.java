@@ -78,10 +78,10 @@ public final class ResourcePressure {
     }
 
     private final Supplier<Placement> placement;
-private final Member self;
-private final Messenger messenger;
-private final Volume volume;
-private final BooleanSupplier areVectorsFull;
+    private final Member self;
+    private final Messenger messenger;
+    private final Volume volume;
+    private final BooleanSupplier areVectorsFull;
     private final LowMembers volumes = new LowMembers("volume");
     private final LowMembers vectors = new LowMembers("vectorMemory");
     private volatile Disk disk;
@@ -95,14 +95,21 @@ private final BooleanSupplier areVectorsFull;
     /**
      * Checks this node's volume once; {@link #start} starts polling.
      *
-     * @param areVectorsFull whether this node's vector memory is nearly full; always false while no table has a vector index
+     * @param areVectorsFull whether this node's vector memory is nearly full; always false while no table has a vector
+     *     index
      */
-    public ResourcePressure(Supplier<Placement> placement, Member self, Messenger messenger, Scheduler scheduler, Volume volume, BooleanSupplier areVectorsFull) {
+    public ResourcePressure(
+            Supplier<Placement> placement,
+            Member self,
+            Messenger messenger,
+            Scheduler scheduler,
+            Volume volume,
+            BooleanSupplier areVectorsFull) {
         this.placement = placement;
-this.self = self;
-this.messenger = messenger;
-this.volume = volume;
-this.areVectorsFull = areVectorsFull;
+        this.self = self;
+        this.messenger = messenger;
+        this.volume = volume;
+        this.areVectorsFull = areVectorsFull;
         this.disk = poll(false);
         this.task = PeriodicTask.of("free-space-polling", POLL_MILLIS, scheduler, this::pollAgain);
     }
@@ -153,8 +160,7 @@ this.areVectorsFull = areVectorsFull;
 
     /** Returns whether any voter of a group is low on vector memory. Every voter must hold all the group's vectors. */
     public boolean isMemoryForVectorsLowFor(int group) {
-        return isMemoryForVectorsLow()
-                && placement.get().voters(group).stream().anyMatch(vectors.members()::contains);
+        return isMemoryForVectorsLow() && placement.get().voters(group).stream().anyMatch(vectors.members()::contains);
     }
 
     /** Registers the handler of other members' requests for this member's shortages. */
@@ -183,9 +189,8 @@ this.areVectorsFull = areVectorsFull;
         List<Member> members = placement.get().allMembers();
         volumes.members().retainAll(members);
         vectors.members().retainAll(members);
-        List<Member> others = members.stream()
-                .filter(member -> member.cell() != self.cell())
-                .toList();
+        List<Member> others =
+                members.stream().filter(member -> member.cell() != self.cell()).toList();
         int asked = Math.min(others.size(), ASKED_AT_ONCE);
         for (int i = 0; i < asked; i++) {
             ask(others.get(turn++ % others.size()));

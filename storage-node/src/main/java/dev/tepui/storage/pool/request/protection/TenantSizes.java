@@ -123,9 +123,8 @@ public final class TenantSizes {
         CompletionStage<Size> total = CompletableFuture.completedFuture(Size.EMPTY);
         for (Table table : known.tablesOf(account)) {
             for (int number : table.numbers().toArray()) {
-                Read read =  number == table.number()
-                        ? new Read.GetChargedBytes(number)
-                        : new Read.GetStatistics(number);
+                Read read =
+                        number == table.number() ? new Read.GetChargedBytes(number) : new Read.GetStatistics(number);
                 total = total.thenCompose(before -> bytes(read).thenApply(bytes -> before.plus(table, bytes)));
             }
         }

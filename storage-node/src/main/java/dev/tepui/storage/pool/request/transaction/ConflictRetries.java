@@ -57,10 +57,10 @@ public final class ConflictRetries {
     private <T> CompletionStage<T> retry(
             T result, Supplier<CompletionStage<T>> attempt, Predicate<T> isConflict, State state) {
         if (!isConflict.test(result)) {
-return CompletableFuture.completedFuture(result);
-}
-long pause = BACKOFF.withFullJitter(state.conflicts(), random);
-if (scheduler.nowMillis() + pause > state.untilMillis()) {
+            return CompletableFuture.completedFuture(result);
+        }
+        long pause = BACKOFF.withFullJitter(state.conflicts(), random);
+        if (scheduler.nowMillis() + pause > state.untilMillis()) {
             return CompletableFuture.completedFuture(result);
         }
         CompletableFuture<T> later = new CompletableFuture<>();

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 public final class Transactions {
 
     private final Groups groups;
-private final ConflictRetries retries;
-private final PoolTime poolTime;
+    private final ConflictRetries retries;
+    private final PoolTime poolTime;
     private final WriteTransaction.Dependencies tools;
     private final ConflictQueues queues;
     private final UnaryOperator<String> storedTokens;
@@ -35,13 +35,18 @@ private final PoolTime poolTime;
      *
      * @param ids generates IDs that are never reused
      */
-    public Transactions(Groups groups, ConflictRetries retries, Scheduler scheduler, Supplier<UUID> ids, PoolTime poolTime, UnaryOperator<String> storedTokens) {
+    public Transactions(
+            Groups groups,
+            ConflictRetries retries,
+            Scheduler scheduler,
+            Supplier<UUID> ids,
+            PoolTime poolTime,
+            UnaryOperator<String> storedTokens) {
         this.storedTokens = storedTokens;
         this.groups = groups;
-this.retries = retries;
-this.poolTime = poolTime;
-        this.tools =
-                WriteTransaction.Dependencies.of(groups, scheduler, ids);
+        this.retries = retries;
+        this.poolTime = poolTime;
+        this.tools = WriteTransaction.Dependencies.of(groups, scheduler, ids);
         this.queues = new ConflictQueues(scheduler);
     }
 
@@ -89,8 +94,7 @@ this.poolTime = poolTime;
                     untilMillis,
                     turn -> turn.hasWaited()
                             ? runWithRetries(transaction, untilMillis)
-                            : retries
-                                    .resume(first, transaction::attempt, AttemptResult::isRetriable, untilMillis));
+                            : retries.resume(first, transaction::attempt, AttemptResult::isRetriable, untilMillis));
         });
     }
 

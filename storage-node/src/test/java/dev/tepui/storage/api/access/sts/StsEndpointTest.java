@@ -34,10 +34,14 @@ class StsEndpointTest {
     private long nowMillis = NOW * 1_000;
     private CompletableFuture<Boolean> review = CompletableFuture.completedFuture(true);
     private final List<String> reviewed = new ArrayList<>();
-    private final StsEndpoint requests = new StsEndpoint(() -> settings, shown -> {
+    private final StsEndpoint requests = new StsEndpoint(
+            () -> settings,
+            shown -> {
                 reviewed.add(shown);
                 return review;
-            }, () -> nowMillis, namespace -> account);
+            },
+            () -> nowMillis,
+            namespace -> account);
 
     @BeforeEach
     void trust() throws GeneralSecurityException {

@@ -50,8 +50,7 @@ class BaseItemFetcherTest {
                         + keySchema("s") + ",\"LocalSecondaryIndexes\":[{\"IndexName\":\"byX\",\"KeySchema\":"
                         + keySchema("x") + ",\"Projection\":{\"ProjectionType\":\"KEYS_ONLY\"}}]}");
         CapacityAdmission admission = new CapacityAdmission(TableCapacity.UNLIMITED, "items", "arn");
-        index = new TableAccess(server.pool().current().get("items"), Long.MAX_VALUE, admission)
-                .index("byX");
+        index = new TableAccess(server.pool().current().get("items"), Long.MAX_VALUE, admission).index("byX");
     }
 
     private static String keySchema(String sort) {

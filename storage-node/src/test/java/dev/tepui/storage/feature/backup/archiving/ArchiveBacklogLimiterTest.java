@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.backup.archiving;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.backup.file.MemoryScratch;
@@ -15,6 +14,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.pool.control.region.RegionLink;
@@ -75,8 +75,7 @@ class ArchiveBacklogLimiterTest {
 
     @Test
     void shouldUseOnlyOldCommandsDuringAnUpgrade() {
-        world = new ArchiveTaskFixture(
-                "pool", new VirtualTime(), new MemoryObjectStore(), PoolVersion.PREVIOUS);
+        world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore(), PoolVersion.PREVIOUS);
         Table table = world.declare("orders", true);
         write(table, 100);
 
@@ -129,8 +128,11 @@ class ArchiveBacklogLimiterTest {
     @Test
     void shouldNotWaitForTasksThatUseTheObjectStore() {
         assertThat(limit().schedule().lane())
-                .isNotEqualTo(new BackupFinalizer(world.parts(), MemoryScratch::new).schedule().lane())
-                .isNotEqualTo(new ArchiveGarbageCollector(world.parts()).schedule().lane());
+                .isNotEqualTo(new BackupFinalizer(world.parts(), MemoryScratch::new)
+                        .schedule()
+                        .lane())
+                .isNotEqualTo(
+                        new ArchiveGarbageCollector(world.parts()).schedule().lane());
     }
 
     /** The object store was removed from the pool's settings while point-in-time recovery stayed enabled. */

@@ -169,7 +169,8 @@ final class ArchiveTaskFixture {
 
     /** Creates a table with or without continuous backups. */
     Table declare(String name, boolean continuous) {
-        Command declare = new Command.DeclareTable(new TableDefinition(
+        Command declare = new Command.DeclareTable(
+                new TableDefinition(
                         name,
                         List.of(new AttributeDefinition("pk", KeyType.S)),
                         List.of(new KeyElement("pk", Role.HASH)),
@@ -177,7 +178,11 @@ final class ArchiveTaskFixture {
                         List.of(),
                         BillingMode.PAY_PER_REQUEST,
                         null,
-                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(continuous, null))), null, null, "id of " + name + " in " + pool, time.nowMillis());
+                        Options.NONE.withContinuousBackups(new ContinuousBackupsSpecification(continuous, null))),
+                null,
+                null,
+                "id of " + name + " in " + pool,
+                time.nowMillis());
         Table table = ((Reply.TableIs) apply(declare)).table();
         return settle(table);
     }

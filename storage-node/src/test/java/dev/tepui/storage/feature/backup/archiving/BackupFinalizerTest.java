@@ -134,7 +134,8 @@ class BackupFinalizerTest {
         ArchiveTaskFixture world = new ArchiveTaskFixture("pool", new VirtualTime(), new MemoryObjectStore());
         ArchiveContext parts = world.parts();
         assertThat(new BackupFinalizer(parts, MemoryScratch::new).schedule().lane())
-                .isNotEqualTo(new PoolStateWriter(parts, world.urgency).schedule().lane());
+                .isNotEqualTo(
+                        new PoolStateWriter(parts, world.urgency).schedule().lane());
     }
 
     private static ArchiveProgress group(long firstMillis, long lastMillis) {

@@ -64,7 +64,8 @@ class ChangeArchiverTest {
             List<Change> changes = LongStream.rangeClosed(after + 1, after + PAGE)
                     .mapToObj(Removals::removal)
                     .toList();
-            return CompletableFuture.completedFuture(new ReadReply.ChangesAre(changes, Position.endOf(after + PAGE), new Captures(1, trimmed, List.of()), 0));
+            return CompletableFuture.completedFuture(new ReadReply.ChangesAre(
+                    changes, Position.endOf(after + PAGE), new Captures(1, trimmed, List.of()), 0));
         }
 
         private static Change removal(long index) {

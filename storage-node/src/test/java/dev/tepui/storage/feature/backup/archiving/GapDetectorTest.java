@@ -93,7 +93,8 @@ class GapDetectorTest {
         rounds(7);
         RestorableTimes times = times();
 
-        RecoveryWindow derived = new PoolState.RestorableTable(table, times.archive("pool", table), times.latestMillis(), null)
+        RecoveryWindow derived = new PoolState.RestorableTable(
+                        table, times.archive("pool", table), times.latestMillis(), null)
                 .toBackup(world.store, world.time.nowMillis())
                 .window();
 

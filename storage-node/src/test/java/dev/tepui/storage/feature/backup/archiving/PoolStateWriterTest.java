@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.backup.archiving;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.backup.file.PoolState;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.simulation.VirtualTime;

@@ -1,7 +1,6 @@
 // This file may be long, because its cases cover one decision and share their steps.
 package dev.tepui.storage.feature.backup.archiving;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import dev.tepui.storage.model.catalogue.Takeover.LostTable;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.command.Reply;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
 import dev.tepui.storage.model.region.RegionRequest;
@@ -475,7 +475,8 @@ class PredecessorRecoveryTest {
                     region,
                     0,
                     List.of(new RegionHandshake.SharedTable(
-                            "accounts", "id", "", true, isFilled, Set.of(), links, null)), PoolVersion.NEWEST));
+                            "accounts", "id", "", true, isFilled, Set.of(), links, null)),
+                    PoolVersion.NEWEST));
         }
 
         @Override

@@ -99,7 +99,11 @@ class ArchiveReaderTest {
         FullCopy copy = writer.copy(ArchivedGroup.KEYS, Position.endOf(12), UUID.randomUUID());
         all.forEach(copy::add);
         copy.finish(COPIED + 1_000);
-        Archive archive = new Archive(ArchivedGroup.ARCHIVE.pool(), ArchivedGroup.ARCHIVE.table(), ArchivedGroup.ARCHIVE.name(), GroupLayout.of(
+        Archive archive = new Archive(
+                ArchivedGroup.ARCHIVE.pool(),
+                ArchivedGroup.ARCHIVE.table(),
+                ArchivedGroup.ARCHIVE.name(),
+                GroupLayout.of(
                         1,
                         List.of(
                                 new GroupLayout.Split(0, 1, 0x6000, 15, 0),

@@ -40,7 +40,11 @@ class StoredArchiveTest {
     private static final int GROUP = 2;
 
     /** Group 2 has almost all hashes, so that any item may be in it. */
-    private static final Archive ARCHIVE = new Archive("pool", "table", "continuous-1764000000125", GroupLayout.of(1, List.of(new Split(0, 1, 1, 0, 0), new Split(1, 2, 2, 0, 0))));
+    private static final Archive ARCHIVE = new Archive(
+            "pool",
+            "table",
+            "continuous-1764000000125",
+            GroupLayout.of(1, List.of(new Split(0, 1, 1, 0, 0), new Split(1, 2, 2, 0, 0))));
 
     private static final long COPIED = 1_764_000_010_000L;
 

@@ -67,13 +67,21 @@ class StoredPoolFilesTest {
 
     private static final PoolState STATE = new PoolState(
             THEN + 60_000,
-            List.of(new PoolState.RestorableTable(TABLE, new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 12), THEN + 59_000, null)),
+            List.of(new PoolState.RestorableTable(
+                    TABLE,
+                    new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 12),
+                    THEN + 59_000,
+                    null)),
             List.of("lost-before"));
 
     private static final PoolState NEWER_STATE = new PoolState(
             THEN + 120_000,
-            List.of(new PoolState.RestorableTable(TABLE, new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 2)
-                            .endingAt(List.of(Position.endOf(7), Position.START)), THEN + 119_000, null)),
+            List.of(new PoolState.RestorableTable(
+                    TABLE,
+                    new Archive("lost", TABLE.id(), TABLE.continuousBackups().archive(), 2)
+                            .endingAt(List.of(Position.endOf(7), Position.START)),
+                    THEN + 119_000,
+                    null)),
             List.of("lost-before"));
 
     private static final PoolState.RestorableTable WITH_WINDOW = new PoolState.RestorableTable(

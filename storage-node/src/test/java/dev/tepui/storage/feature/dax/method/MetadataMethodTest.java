@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MetadataMethodTest {
     private static final HexFormat HEX = HexFormat.of();
-    private static final KeySchema ORDERS =
-            new KeySchema(new AttributeDefinition("who", KeyType.S), new AttributeDefinition("no", KeyType.N), List.of());
+    private static final KeySchema ORDERS = new KeySchema(
+            new AttributeDefinition("who", KeyType.S), new AttributeDefinition("no", KeyType.N), List.of());
 
     private final NameResolver names = new NameResolver(MetadataMethodTest::keys, new MemoryLists());
 

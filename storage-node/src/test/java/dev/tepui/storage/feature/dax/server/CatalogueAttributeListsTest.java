@@ -187,5 +187,4 @@ class CatalogueAttributeListsTest {
         pool.fail(null);
         assertThat(lists.names(known(() -> lists.number(NAMES)))).isEqualTo(NAMES);
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.dax.value;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,10 @@ class KeyBytesTest {
     }
 
     private static KeySchema schema(KeyType partition, KeyType sortOrNull) {
-        return new KeySchema(new AttributeDefinition("id", partition), sortOrNull == null ? null : new AttributeDefinition("place", sortOrNull), List.of());
+        return new KeySchema(
+                new AttributeDefinition("id", partition),
+                sortOrNull == null ? null : new AttributeDefinition("place", sortOrNull),
+                List.of());
     }
 
     private static AttributeValue value(KeyType type, String text) {

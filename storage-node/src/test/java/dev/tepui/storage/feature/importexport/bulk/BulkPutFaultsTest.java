@@ -370,5 +370,4 @@ class BulkPutFaultsTest {
 
         assertThat(hurry(job).getString("FailureCode")).isEqualTo("DynamoDBAccessDeniedException");
     }
-
 }

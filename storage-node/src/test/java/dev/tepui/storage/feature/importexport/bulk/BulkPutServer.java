@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.importexport.bulk;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +34,7 @@ import dev.tepui.storage.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.objectstore.confined.StoreLocation;
 import dev.tepui.storage.objectstore.directory.DirectoryStores;
 import dev.tepui.storage.objectstore.memory.LockedStore;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
@@ -106,7 +106,8 @@ final class BulkPutServer implements AutoCloseable {
 
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
-    private final BackgroundRunner runner = new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1));
+    private final BackgroundRunner runner =
+            new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1));
     private final ObjectStores files;
     private final TestServer server;
     private final JobScheduler jobs;
@@ -146,7 +147,13 @@ final class BulkPutServer implements AutoCloseable {
                 MODEL,
                 ItemSize.COLLECTION_MAX_BYTES));
         jobs = new JobScheduler(
-                new JobScheduler.Parts(pool(), pool()::current, group -> leads, FakePoolTime.of(pool()::nowMillis), runner, () -> false),
+                new JobScheduler.Parts(
+                        pool(),
+                        pool()::current,
+                        group -> leads,
+                        FakePoolTime.of(pool()::nowMillis),
+                        runner,
+                        () -> false),
                 Map.of(BulkPut.class, job));
         jobs.start();
     }
@@ -166,9 +173,13 @@ final class BulkPutServer implements AutoCloseable {
     /** Sets what roles grant to every ServiceAccount, as in {@code WRITE_ITEMS orders} or {@code READ_ITEMS null}. */
     void grant(String... roles) {
         VirtualTime time = new VirtualTime();
-        GrantCache rights = new GrantCache((user, grants) -> CompletableFuture.completedFuture(grants.stream()
+        GrantCache rights = new GrantCache(
+                (user, grants) -> CompletableFuture.completedFuture(grants.stream()
                         .map(grant -> List.of(roles).contains(grant.right() + " " + grant.table()))
-                        .toList()), new PeerGrantExchange(List::of, null), time, new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
+                        .toList()),
+                new PeerGrantExchange(List::of, null),
+                time,
+                new GrantCacheFile(Path.of("nowhere"), () -> 0, time, task -> {}));
         permissions = new RequestAuthorizer(rights, pool()::current, pool()::latest, "us-east-1", () -> 1);
     }
 

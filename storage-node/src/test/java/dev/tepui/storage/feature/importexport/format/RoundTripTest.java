@@ -2,6 +2,7 @@ package dev.tepui.storage.feature.importexport.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.luben.zstd.ZstdOutputStream;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -10,7 +11,6 @@ import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.RandomItems;
 import dev.tepui.storage.property.Seed;
 import dev.tepui.storage.wire.shape.ApiModel;
-import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.importexport.job;
 
-import dev.tepui.storage.model.scaling.Quotas;
-import dev.tepui.storage.model.catalogue.Tenants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -11,8 +9,10 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.pool.PoolVersion;
+import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.DeletedTables;
 import dev.tepui.storage.model.table.Generations;
@@ -92,7 +92,11 @@ class ArchiveEndsTest {
         Table replaced = isDeleted
                 ? DeletedTables.streamsOf(table, now)
                 : Generations.endArchive(Generations.retire(table, now), now);
-        Catalogue catalogue = new Catalogue(1, new TreeMap<>(Map.of(replaced.name(), replaced))).withBackups(new TreeMap<>(Map.of(backup.id(), backup))).withJobs(pool.current().jobs()).withPoolVersion(PoolVersion.NEWEST).withSettings(new Catalogue.Settings(pool.current().sweeps(), Quotas.UNLIMITED, Tenants.NONE));
+        Catalogue catalogue = new Catalogue(1, new TreeMap<>(Map.of(replaced.name(), replaced)))
+                .withBackups(new TreeMap<>(Map.of(backup.id(), backup)))
+                .withJobs(pool.current().jobs())
+                .withPoolVersion(PoolVersion.NEWEST)
+                .withSettings(new Catalogue.Settings(pool.current().sweeps(), Quotas.UNLIMITED, Tenants.NONE));
         ArchiveEnds afterSwitch = new ArchiveEnds(pool, () -> catalogue, pool::nowMillis);
 
         afterSwitch.of(job);

@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.importexport.job;
 
-import dev.tepui.storage.model.scaling.Quotas;
-import dev.tepui.storage.model.catalogue.Tenants;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +13,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.Tenants;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ItemCodec;
@@ -27,6 +26,7 @@ import dev.tepui.storage.model.expression.RandomExpressions;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.model.scaling.Quotas;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.model.table.TableDefinition.AttributeDefinition;
@@ -205,7 +205,11 @@ class FilteredExportTest {
                 null,
                 null,
                 null);
-        catalogue = new Catalogue(2, new TreeMap<>()).withBackups(new TreeMap<>(Map.of("id", last))).withPlacement(catalogue.placement()).withPoolVersion(11).withSettings(new Catalogue.Settings(catalogue.sweeps(), Quotas.UNLIMITED, Tenants.NONE));
+        catalogue = new Catalogue(2, new TreeMap<>())
+                .withBackups(new TreeMap<>(Map.of("id", last)))
+                .withPlacement(catalogue.placement())
+                .withPoolVersion(11)
+                .withSettings(new Catalogue.Settings(catalogue.sweeps(), Quotas.UNLIMITED, Tenants.NONE));
 
         assertThat(export(partition(1).json(), ExportLines.Format.ION, null))
                 .containsExactlyInAnyOrderElementsOf(expected(partition(1), ExportLines.Format.ION, null));

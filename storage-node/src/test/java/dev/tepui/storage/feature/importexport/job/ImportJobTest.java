@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.importexport.job;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +23,7 @@ import dev.tepui.storage.objectstore.confined.ConfinedStores;
 import dev.tepui.storage.objectstore.confined.StoreLocation;
 import dev.tepui.storage.objectstore.directory.DirectoryStores;
 import dev.tepui.storage.objectstore.memory.LockedStore;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.wire.shape.ApiModel;
@@ -89,7 +89,8 @@ class ImportJobTest {
                 new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
                 MODEL);
         jobs = new JobScheduler(
-                new JobScheduler.Parts(pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),
+                new JobScheduler.Parts(
+                        pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),
                 Map.of(Job.Import.class, importing));
         jobs.start();
     }

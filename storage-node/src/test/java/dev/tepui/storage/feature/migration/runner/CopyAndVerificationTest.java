@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.migration.runner;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +9,7 @@ import dev.tepui.storage.feature.migration.source.SourceExport;
 import dev.tepui.storage.feature.migration.source.SourceTable;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.property.Seed;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.migration.runner;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -16,6 +15,7 @@ import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.task.Stages;
 import java.util.ArrayList;
 import java.util.List;

@@ -44,10 +44,10 @@ class RunnerStateCodecTest {
     }
 
     private static Bytes bytes(String hex) {
-return new Bytes(HexFormat.of().parseHex(hex));
-}
+        return new Bytes(HexFormat.of().parseHex(hex));
+    }
 
-private static RunnerState withSums(KeySums sums) {
+    private static RunnerState withSums(KeySums sums) {
         return RunnerState.START.withVerification(
                 new RunnerState.Verification(null, List.of(), Segment.START, 0, new Segment(null, 6, true), sums));
     }
@@ -72,8 +72,7 @@ private static RunnerState withSums(KeySums sums) {
         RunnerState crowded = state.withStream(new Bytes(new byte[900_000]));
 
         assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(state))).isEqualTo(state);
-        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(crowded)))
-                .isEqualTo(crowded.withoutSums());
+        assertThat(RunnerStateCodec.decode(RunnerStateCodec.encode(crowded))).isEqualTo(crowded.withoutSums());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.migration.runner;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.feature.migration.session.MigrationWrite;
 import dev.tepui.storage.feature.migration.source.SourceChange;
@@ -10,6 +9,7 @@ import dev.tepui.storage.feature.migration.source.StreamFollower;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.Item;
 import dev.tepui.storage.model.migration.MigrationVersion;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.LocalScheduler;
@@ -58,8 +58,12 @@ final class SimulatedTables implements SourceTable, LocalScheduler {
 
     Transfer transfer(long unitsPerSecond, Runnable sourceCheck) {
         PagePermits permits = new PagePermits(0);
-        SourceReader reader =
-                new SourceReader(this, new BackgroundRunner(this, new BackgroundBudget(this, 1)), permits, stream::nextSequence, unitsPerSecond);
+        SourceReader reader = new SourceReader(
+                this,
+                new BackgroundRunner(this, new BackgroundBudget(this, 1)),
+                permits,
+                stream::nextSequence,
+                unitsPerSecond);
         return new Transfer(
                 reader,
                 sourceCheck,

@@ -83,7 +83,9 @@ class MigrationConvergenceTest {
 
             runners.forEach(runner -> IntStream.range(0, KEYS).forEach(key -> runner.read("k" + key)));
             untilDone(() -> last.session.cutOver(NOW_MILLIS));
-            runners.stream().filter(runner -> runner != last).forEach(former -> former.send(List.of(MigrationWrite.put(item("late", "v"), 1))));
+            runners.stream()
+                    .filter(runner -> runner != last)
+                    .forEach(former -> former.send(List.of(MigrationWrite.put(item("late", "v"), 1))));
             Map<String, String> expected = new TreeMap<>(source);
             for (int key = 0; key < KEYS; key += 2) {
                 assertThat(pool.put("k" + key, "client")).isInstanceOf(Reply.Written.class);

@@ -50,7 +50,7 @@ class AntiEntropyCodecTest {
                 new AntiEntropyQuery.Missing(List.of(7), List.of(new AntiEntropyQuery.Conflict(3, digest)));
 
         expect(new AntiEntropyQuery.Sum("t", "id", 300, null), "0150" + "0174026964" + "ac0200");
-expect(new AntiEntropyQuery.Sum("t", "id", 300, PLACE), "0150" + "0174026964" + "ac0201020102");
+        expect(new AntiEntropyQuery.Sum("t", "id", 300, PLACE), "0150" + "0174026964" + "ac0201020102");
         expect(
                 new AntiEntropyQuery.Find("t", "id", List.of(item)),
                 "0151" + "0174026964" + "01020102" + "00000001" + "ba7816bf8f01cfeb");

@@ -38,7 +38,8 @@ class RegionJsonTest {
                             Set.of("id-0"),
                             Map.of("us-east-1", new Link("id-2", true), "us-west-2", new Link(null, false)),
                             new Settings(new VersionTimestamp(5, 6, "eu-west-1"), "{}", null, null)),
-                    new SharedTable("single", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)), 0);
+                    new SharedTable("single", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)),
+            0);
 
     private static final List<RegionRequest> DEMANDS = List.of(
             new RegionRequest.Create("orders", "{}", List.of("eu-west-1", "us-east-1"), "id-1"),

@@ -1,12 +1,12 @@
 package dev.tepui.storage.feature.region.link;
 
-import dev.tepui.storage.model.pool.PoolVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.certificates.TestCa;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.model.region.AntiEntropyQuery;
 import dev.tepui.storage.model.region.ItemBatch;
 import dev.tepui.storage.model.region.RegionHandshake;
@@ -188,7 +188,8 @@ class RegionLinkTest {
                                                 VersionTimestamp.FIRST,
                                                 new TreeMap<>(Map.of("index/a", new VersionTimestamp(5, 6, WEST)))),
                                         "spec.timeToLive is managed by argocd")),
-                        new SharedTable("new", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)), PoolVersion.NEWEST);
+                        new SharedTable("new", "id-3", "id S HASH", null, true, Set.of(), Map.of(), null)),
+                PoolVersion.NEWEST);
     }
 
     @Test

@@ -125,7 +125,10 @@ final class AntiEntropyRegion implements RegionLink, Waiter {
         KeyCodec.Key key = key(id);
         Read read = new Read.GetDigests(table.number(), List.of(key.position()));
         return ((ReadReply.PlacesAre) await(groups.read(groups.groupOf(key.hash()), read, true)))
-                .places().stream().map(ReadReply.StampedPlace::stamp).findFirst().orElse(null);
+                .places().stream()
+                        .map(ReadReply.StampedPlace::stamp)
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** Returns the keys of the changes to be replicated to other regions. */
@@ -145,10 +148,7 @@ final class AntiEntropyRegion implements RegionLink, Waiter {
     }
 
     Map<String, Long> compare(long beforeMillis) {
-        return new AntiEntropyRun(
-                        groups, this, this,
-                        table,
-                        beforeMillis)
+        return new AntiEntropyRun(groups, this, this, table, beforeMillis)
                 .run(table.consumers().replicas().joined());
     }
 

@@ -223,9 +223,13 @@ final class JoinSimulation {
             RegionHandshake reported = last.get(other);
             others.put(
                     other,
-                    new RemoteReplicaView(true, reported != null, reported == null
+                    new RemoteReplicaView(
+                            true,
+                            reported != null,
+                            reported == null
                                     ? null
-                                    : reported.tables().stream().findFirst().orElse(null), nowMillis - since));
+                                    : reported.tables().stream().findFirst().orElse(null),
+                            nowMillis - since));
         }
         return others;
     }

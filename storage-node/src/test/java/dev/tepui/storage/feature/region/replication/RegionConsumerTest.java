@@ -1,10 +1,10 @@
 package dev.tepui.storage.feature.region.replication;
 
-import dev.tepui.storage.background.delivery.AssumedLeadership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
+import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.background.delivery.ChangeBatch;
 import dev.tepui.storage.background.delivery.NotDeliveredException;
 import dev.tepui.storage.model.changelog.Change;
@@ -108,7 +108,8 @@ class RegionConsumerTest {
             Read read = new Read.GetChanges(table.number(), Position.START, 100, 64 << 20);
             ReadReply reply = pool.read(group, read, true).toCompletableFuture().join();
             if (reply instanceof ReadReply.ChangesAre page && page.changes().size() >= 3) {
-                return new ChangeBatch(group, page.changes(), page.upTo(), 0, new AssumedLeadership(group, any -> true), page.upTo());
+                return new ChangeBatch(
+                        group, page.changes(), page.upTo(), 0, new AssumedLeadership(group, any -> true), page.upTo());
             }
         }
         throw new AssertionError("no group has three changes");

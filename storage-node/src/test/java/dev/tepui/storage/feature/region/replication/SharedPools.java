@@ -1,7 +1,5 @@
 package dev.tepui.storage.feature.region.replication;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
-import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.api.operation.ApiErrorMapper;
 import dev.tepui.storage.api.operation.Call;
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -9,6 +7,7 @@ import dev.tepui.storage.api.operation.ReadMemoryAllowance;
 import dev.tepui.storage.api.operation.TableUsageObserver;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.operation.table.TableEncryption;
+import dev.tepui.storage.background.delivery.AssumedLeadership;
 import dev.tepui.storage.background.delivery.DeliveryObserver;
 import dev.tepui.storage.background.delivery.DeliveryScheduler;
 import dev.tepui.storage.background.runner.BackgroundRunner;
@@ -24,6 +23,7 @@ import dev.tepui.storage.pool.control.catalogue.TableStepRunner;
 import dev.tepui.storage.pool.control.catalogue.VersionCleanupStep;
 import dev.tepui.storage.pool.control.region.RegionContact;
 import dev.tepui.storage.pool.control.region.RegionLink;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -139,7 +139,18 @@ final class SharedPools {
             Operations.Environment plain = pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES);
             operations = new Operations(
                     MODEL,
-                    new Operations.Environment(plain.tables(), plain.groups(), plain.transactions(), plain.conflicts(), plain.provisioning(), new TableEncryption(name, false, null), plain.collectionMaxBytes(), plain.poolTime(), plain.capacities(), plain.keyCounters(), new Operations.Regions(this, new RealTime())));
+                    new Operations.Environment(
+                            plain.tables(),
+                            plain.groups(),
+                            plain.transactions(),
+                            plain.conflicts(),
+                            plain.provisioning(),
+                            new TableEncryption(name, false, null),
+                            plain.collectionMaxBytes(),
+                            plain.poolTime(),
+                            plain.capacities(),
+                            plain.keyCounters(),
+                            new Operations.Regions(this, new RealTime())));
             responses = new RegionRequestHandler(
                     name,
                     pool,
@@ -161,8 +172,16 @@ final class SharedPools {
                     new Random(1),
                     RegionObserver.NONE));
             deliveries = new DeliveryScheduler(
-                    new DeliveryScheduler.Parts(pool, new BackgroundRunner(time, new BackgroundBudget(time, 1)), Runnable::run, DeliveryObserver.NONE),
-                    new DeliveryScheduler.Scope(pool::current, sending::of, group -> true, group -> new AssumedLeadership(group, any -> true)));
+                    new DeliveryScheduler.Parts(
+                            pool,
+                            new BackgroundRunner(time, new BackgroundBudget(time, 1)),
+                            Runnable::run,
+                            DeliveryObserver.NONE),
+                    new DeliveryScheduler.Scope(
+                            pool::current,
+                            sending::of,
+                            group -> true,
+                            group -> new AssumedLeadership(group, any -> true)));
             deliveries.start();
             new RegionBacklogLimiter(pool, pool, () -> true, FakePoolTime.of(pool::nowMillis), time, AWAY_MILLIS)
                     .start();
@@ -199,10 +218,7 @@ final class SharedPools {
          */
         Map<String, Long> compare(String name, Runnable meanwhile) {
             Table table = pool.current().get(name);
-            return new AntiEntropyRun(
-                            pool, this, new Patience(pool, meanwhile),
-                            table,
-                            pool.nowMillis() + 1)
+            return new AntiEntropyRun(pool, this, new Patience(pool, meanwhile), table, pool.nowMillis() + 1)
                     .run(table.consumers().replicas().joined().stream()
                             .filter(other -> isReachable(other.region()))
                             .toList());

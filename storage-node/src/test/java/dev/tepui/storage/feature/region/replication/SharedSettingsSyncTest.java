@@ -34,11 +34,8 @@ class SharedSettingsSyncTest {
 
     private final VirtualTime time = new VirtualTime();
     private final List<TableChange> asked = new ArrayList<>();
-    private final SharedSettingsSync following = new SharedSettingsSync(
-            DEFINITIONS,
-            () -> new Catalogue(1, new TreeMap<>()),
-            new Rejecting(),
-            time);
+    private final SharedSettingsSync following =
+            new SharedSettingsSync(DEFINITIONS, () -> new Catalogue(1, new TreeMap<>()), new Rejecting(), time);
 
     /** An operator whose resources are applied by another field manager. */
     private final class Rejecting implements Provisioning {
@@ -78,7 +75,8 @@ class SharedSettingsSyncTest {
         following.follow(behind);
         following.follow(behind);
 
-        assertThat(latest.settings().wanted()).isEqualTo(there.consumers().replicas().settings().wanted());
+        assertThat(latest.settings().wanted())
+                .isEqualTo(there.consumers().replicas().settings().wanted());
         assertThat(asked).containsExactly(TableChange.of(new TimeToLiveSpecification("expires", true)));
         SharedTable reported = LocalTableAdvertiser.shared(behind);
         assertThat(following.notes(behind, reported, others))
@@ -136,8 +134,7 @@ class SharedSettingsSyncTest {
     }
 
     private static Map<String, RemoteReplicaView> heardFromEast(Table table) {
-        return Map.of(
-                EAST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(table), 0));
+        return Map.of(EAST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(table), 0));
     }
 
     private static JoinSimulation joined() {
@@ -149,8 +146,6 @@ class SharedSettingsSyncTest {
     }
 
     private static Map<String, RemoteReplicaView> heard(Table there) {
-        return Map.of(
-                WEST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(there), 0));
+        return Map.of(WEST, new RemoteReplicaView(true, true, LocalTableAdvertiser.shared(there), 0));
     }
-
 }

@@ -155,7 +155,16 @@ public class ChangeEventsTest {
     private static String partitionKey(Table table, AttributeValue value) {
         Map<String, AttributeValue> key = Map.of("pk", value);
         KeyCodec.Key place = KeyCodec.of(table).encode(key);
-        Change change = new Change(new Position(1, 0), 1, Change.Kind.INSERT, Change.Cause.CLIENT, place.hash(), place.bytes(), null, null, 0);
+        Change change = new Change(
+                new Position(1, 0),
+                1,
+                Change.Kind.INSERT,
+                Change.Cause.CLIENT,
+                place.hash(),
+                place.bytes(),
+                null,
+                null,
+                0);
         return (String)
                 new ChangeEvents(table, ViewType.KEYS_ONLY, "r").of(0, change).getExtension("partitionkey");
     }
@@ -197,7 +206,16 @@ public class ChangeEventsTest {
             Map<String, AttributeValue> before,
             Map<String, AttributeValue> after) {
         KeyCodec.Key key = KeyCodec.of(ORDERS).encode(before == null ? after : before);
-        return new Change(new Position(index, 0), 1_764_000_000_125L + index, kind, cause, key.hash(), key.bytes(), stored(before), stored(after), 0);
+        return new Change(
+                new Position(index, 0),
+                1_764_000_000_125L + index,
+                kind,
+                cause,
+                key.hash(),
+                key.bytes(),
+                stored(before),
+                stored(after),
+                0);
     }
 
     private static Bytes stored(Map<String, AttributeValue> itemOrNull) {

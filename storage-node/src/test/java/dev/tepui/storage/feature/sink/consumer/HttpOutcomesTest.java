@@ -1,9 +1,9 @@
 package dev.tepui.storage.feature.sink.consumer;
 
-import dev.tepui.storage.model.item.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.feature.sink.destination.SendOutcome;
+import dev.tepui.storage.model.item.Bytes;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;

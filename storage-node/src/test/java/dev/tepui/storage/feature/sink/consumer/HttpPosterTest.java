@@ -1,11 +1,11 @@
 package dev.tepui.storage.feature.sink.consumer;
 
-import dev.tepui.storage.model.item.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.feature.sink.destination.SendOutcome;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.testing.IntegrationTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,5 @@
 package dev.tepui.storage.feature.sink.kafka;
 
-import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import static dev.tepui.storage.feature.sink.kafka.Orders.change;
 import static dev.tepui.storage.feature.sink.kafka.Orders.item;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.table.SinkTarget.Kafka;
 import dev.tepui.storage.model.table.StreamSink;
 import dev.tepui.storage.model.table.StreamSpecification.ViewType;
+import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.RealTime;
 import java.util.List;
@@ -47,7 +47,11 @@ class KafkaDestinationTest {
     private final Map<String, Map<String, String>> secrets = new ConcurrentHashMap<>(Map.of("login", Map.of()));
     private final FakeLeadership leader = new FakeLeadership();
     private final KafkaDestination destination = new KafkaDestination(
-            new KafkaDestinations(new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)), secrets::get, "r", FakePoolTime.of(() -> 0)),
+            new KafkaDestinations(
+                    new BackgroundRunner(new RealTime(), new BackgroundBudget(new RealTime(), 1)),
+                    secrets::get,
+                    "r",
+                    FakePoolTime.of(() -> 0)),
             Orders.TABLE,
             SINK,
             settings -> {

@@ -60,7 +60,16 @@ final class Orders {
         KeyCodec.Key key = KeyCodec.of(TABLE).encode(before == null ? after : before);
         Change.Kind kind =
                 before == null ? Change.Kind.INSERT : after == null ? Change.Kind.REMOVE : Change.Kind.MODIFY;
-        return new Change(new Position(index, 0), 1_764_000_000_125L + index, kind, cause, key.hash(), key.bytes(), stored(before), stored(after), 0);
+        return new Change(
+                new Position(index, 0),
+                1_764_000_000_125L + index,
+                kind,
+                cause,
+                key.hash(),
+                key.bytes(),
+                stored(before),
+                stored(after),
+                0);
     }
 
     private static Bytes stored(Map<String, AttributeValue> itemOrNull) {

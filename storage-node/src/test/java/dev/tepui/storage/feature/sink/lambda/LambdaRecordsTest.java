@@ -77,6 +77,15 @@ class LambdaRecordsTest {
     private static Change change(Change.Kind kind, Change.Cause cause) {
         KeyCodec.Key key = KeyCodec.of(ORDERS).encode(ITEM);
         boolean exists = kind != Change.Kind.REMOVE;
-        return new Change(new Position(7, 0), 1_764_000_100_999L, kind, cause, key.hash(), key.bytes(), exists ? null : IMAGE, exists ? IMAGE : null, 0);
+        return new Change(
+                new Position(7, 0),
+                1_764_000_100_999L,
+                kind,
+                cause,
+                key.hash(),
+                key.bytes(),
+                exists ? null : IMAGE,
+                exists ? IMAGE : null,
+                0);
     }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In the bodies, {@code #0} to {@code #2} stand for the sequence numbers of the batch, and ' for a double quote. */
 class LambdaResponseTest {
     private static final List<Change> SENT = Stream.of(7, 8, 12)
-            .map(index ->
-                    new Change(new Position(index, 0), 0, Change.Kind.INSERT, Change.Cause.CLIENT, 0, null, null, null, 0))
+            .map(index -> new Change(
+                    new Position(index, 0), 0, Change.Kind.INSERT, Change.Cause.CLIENT, 0, null, null, null, 0))
             .toList();
 
     @ParameterizedTest

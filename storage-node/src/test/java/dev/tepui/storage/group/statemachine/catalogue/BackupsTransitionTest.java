@@ -27,7 +27,8 @@ class BackupsTransitionTest {
     private final Table orders = declare("orders", "t-1");
 
     private Table declare(String name, String id) {
-        Reply reply = group.apply(new Command.DeclareTable(Machines.definition(name, false), null, "resource", id, 1000));
+        Reply reply =
+                group.apply(new Command.DeclareTable(Machines.definition(name, false), null, "resource", id, 1000));
         return ((Reply.TableIs) reply).table();
     }
 

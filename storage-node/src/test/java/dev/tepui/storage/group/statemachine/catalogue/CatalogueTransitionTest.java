@@ -80,7 +80,8 @@ class CatalogueTransitionTest {
     void shouldLetAResourceAdoptATableByItsId() {
         Table before = declare("orders", "resource", "id");
 
-        Reply taken = group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "other", "id", 2000));
+        Reply taken =
+                group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "other", "id", 2000));
 
         Table after = ((Reply.TableIs) taken).table();
         assertThat(after.resource()).isEqualTo("other");
@@ -106,8 +107,8 @@ class CatalogueTransitionTest {
     @Test
     void shouldChangeOptionsOfTheSameResource() {
         Table created = declare("orders", "resource", "id");
-        Reply reply =
-                group.apply(new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "later", 2000));
+        Reply reply = group.apply(
+                new Command.DeclareTable(Machines.definition("orders", true), null, "resource", "later", 2000));
         assertThat(reply)
                 .isEqualTo(new Reply.TableIs(new Table(
                         created.number(),
@@ -299,7 +300,8 @@ class CatalogueTransitionTest {
         LocalIndex firstAgain = new LocalIndex("a", "sk", new Projection(ProjectionType.INCLUDE, List.of("y", "x")));
         group.apply(new Command.DeclareTable(indexed(false, first, second), null, "resource", "id", 1));
 
-        Reply reply = group.apply(new Command.DeclareTable(indexed(true, second, firstAgain), null, "resource", "id", 2));
+        Reply reply =
+                group.apply(new Command.DeclareTable(indexed(true, second, firstAgain), null, "resource", "id", 2));
 
         TableDefinition changed = ((Reply.TableIs) reply).table().definition();
         assertThat(changed).isEqualTo(indexed(true, first, second));
@@ -331,7 +333,8 @@ class CatalogueTransitionTest {
         Table deleting = ((Reply.TableIs) group.apply(new Command.BeginDeleteTable("orders", "resource"))).table();
         assertThat(deleting.status()).isEqualTo(Table.Status.DELETING);
         assertThat(group.apply(new Command.BeginDeleteTable("orders", null))).isEqualTo(new Reply.TableIs(deleting));
-        assertThat(group.apply(new Command.DeclareTable(Machines.definition("orders", false), null, "resource", "id", 1)))
+        assertThat(group.apply(
+                        new Command.DeclareTable(Machines.definition("orders", false), null, "resource", "id", 1)))
                 .isEqualTo(new Reply.Rejected(
                         Kind.RESOURCE_IN_USE,
                         "Attempt to change a resource which is still in use: Table is being deleted: orders"));
@@ -371,7 +374,12 @@ class CatalogueTransitionTest {
 
     @Test
     void shouldReturnTheSameReplyToARetry() {
-        Request request = new Request(UUID.randomUUID(), 0, 1, null, new Command.DeclareTable(Machines.definition("orders", false), null, null, "id", 1));
+        Request request = new Request(
+                UUID.randomUUID(),
+                0,
+                1,
+                null,
+                new Command.DeclareTable(Machines.definition("orders", false), null, null, "id", 1));
         Reply first = group.apply(request);
         group.apply(new Command.BeginDeleteTable("orders", null));
         assertThat(group.apply(request)).isEqualTo(first);

@@ -71,7 +71,8 @@ class ArchiveTransitionTest {
         Capture.Spec wish = new Capture.Spec("index", NEW, Capture.Use.DELIVER_ALL);
         group.apply(new Command.CaptureTable(1, 1, List.of(wish), null));
         Bytes place = new Bytes(new byte[] {0, 7, 1});
-        group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(place), null, Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(
+                1, "index", new Bytes(new byte[0]), List.of(place), null, Command.RecordItems.UNLIMITED));
 
         assertThat(changes(1)).extracting(Change::afterMillis).containsExactly(5_000L);
     }
@@ -263,7 +264,8 @@ class ArchiveTransitionTest {
     private void archive(int table, String... names) {
         List<Capture.Spec> wishes =
                 Stream.of(names).map(ArchiveTransitionTest::wish).toList();
-        assertThat(group.apply(new Command.CaptureTable(table, 1, wishes, null))).isEqualTo(new Reply.Done());
+        assertThat(group.apply(new Command.CaptureTable(table, 1, wishes, null)))
+                .isEqualTo(new Reply.Done());
     }
 
     private static Capture.Spec wish(String archive) {

@@ -208,10 +208,13 @@ class ChangeTransitionTest {
         Bytes none = new Bytes(new byte[0]);
         Bytes gone = place(Machines.key(1, 7, 9));
 
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY), gone), gone, Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(
+                1, "index", none, List.of(place(KEY), gone), gone, Command.RecordItems.UNLIMITED));
         assertThat(progress().recorded()).isEqualTo(gone);
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
-        group.apply(new Command.RecordItems(1, "index", gone, List.of(place(other)), null, Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(
+                1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
+        group.apply(
+                new Command.RecordItems(1, "index", gone, List.of(place(other)), null, Command.RecordItems.UNLIMITED));
 
         assertThat(changes(1))
                 .containsExactly(
@@ -220,7 +223,8 @@ class ChangeTransitionTest {
         assertThat(progress().hasAllItems()).isFalse();
         group.apply(new Command.PassChanges(1, "index", Position.endOf(6)));
         assertThat(progress().hasAllItems()).isTrue();
-        group.apply(new Command.RecordItems(1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
+        group.apply(new Command.RecordItems(
+                1, "index", none, List.of(place(KEY)), place(KEY), Command.RecordItems.UNLIMITED));
         assertThat(changes(1)).hasSize(2);
     }
 
@@ -243,12 +247,14 @@ class ChangeTransitionTest {
 
         assertThat(group.apply(new Command.PassChanges(1, "index", Position.endOf(1))))
                 .isEqualTo(new Reply.NoSuchTable());
-        assertThat(group.apply(new Command.RecordItems(1, "index", new Bytes(new byte[0]), List.of(), null, Command.RecordItems.UNLIMITED)))
+        assertThat(group.apply(new Command.RecordItems(
+                        1, "index", new Bytes(new byte[0]), List.of(), null, Command.RecordItems.UNLIMITED)))
                 .isEqualTo(new Reply.NoSuchTable());
     }
 
     private void wish(Capture.Spec wish) {
-        assertThat(group.apply(new Command.CaptureTable(1, 1, List.of(wish), null))).isEqualTo(new Reply.Done());
+        assertThat(group.apply(new Command.CaptureTable(1, 1, List.of(wish), null)))
+                .isEqualTo(new Reply.Done());
     }
 
     private Progress progress() {
@@ -260,7 +266,8 @@ class ChangeTransitionTest {
     }
 
     private void capture(long version, String name, Images images) {
-        assertThat(group.apply(new Command.CaptureTable(1, version, List.of(new Capture.Spec(name, images, Capture.Use.READ)), null)))
+        assertThat(group.apply(new Command.CaptureTable(
+                        1, version, List.of(new Capture.Spec(name, images, Capture.Use.READ)), null)))
                 .isEqualTo(new Reply.Done());
     }
 

@@ -131,7 +131,8 @@ class ExpiryTransitionTest {
 
     @Test
     void shouldDeleteExpiredItemsAndRecordTheCause() {
-        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
+        group.apply(new Command.CaptureTable(
+                1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
         set(1, "expires");
         group.apply(Machines.put(KEY, expiring(NOW)));
         group.apply(Machines.put(OTHER, expiring(NOW - 9)));
@@ -148,8 +149,26 @@ class ExpiryTransitionTest {
                 (ReadReply.ChangesAre) group.machine.respond(new Read.GetChanges(1, Position.endOf(4), 10, 1 << 20));
         assertThat(changes.changes())
                 .containsExactly(
-                        new Change(new Position(5, 0), NOW * 1_000, Kind.REMOVE, Cause.EXPIRY, 7, KEY.key(), expiring(NOW), null, 0),
-                        new Change(new Position(5, 1), NOW * 1_000, Kind.REMOVE, Cause.EXPIRY, 7, OTHER.key(), expiring(NOW - 9), null, 0));
+                        new Change(
+                                new Position(5, 0),
+                                NOW * 1_000,
+                                Kind.REMOVE,
+                                Cause.EXPIRY,
+                                7,
+                                KEY.key(),
+                                expiring(NOW),
+                                null,
+                                0),
+                        new Change(
+                                new Position(5, 1),
+                                NOW * 1_000,
+                                Kind.REMOVE,
+                                Cause.EXPIRY,
+                                7,
+                                OTHER.key(),
+                                expiring(NOW - 9),
+                                null,
+                                0));
     }
 
     @Test

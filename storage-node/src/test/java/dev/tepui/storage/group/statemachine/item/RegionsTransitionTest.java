@@ -1,6 +1,5 @@
 package dev.tepui.storage.group.statemachine.item;
 
-import dev.tepui.storage.model.region.ContentDigest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -36,6 +35,7 @@ import dev.tepui.storage.model.expression.Update;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.region.ContentDigest;
 import dev.tepui.storage.model.region.RegionalItem;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.region.VersioningSettings;
@@ -269,7 +269,9 @@ class RegionsTransitionTest {
         assertThat(places()).hasSize(2);
         group.apply(new Command.ForgetStamps(1, places, 2_001));
 
-        assertThat(places()).containsExactly(new StampedPlace(place(KEY), new VersionTimestamp(1_000, 0, "here"), 0, ContentDigest.NONE));
+        assertThat(places())
+                .containsExactly(
+                        new StampedPlace(place(KEY), new VersionTimestamp(1_000, 0, "here"), 0, ContentDigest.NONE));
     }
 
     @Test

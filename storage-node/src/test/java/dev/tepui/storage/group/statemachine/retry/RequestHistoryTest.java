@@ -97,7 +97,12 @@ class RequestHistoryTest {
     }
 
     private static Request put(long baseIndex, int length, boolean returnOld) {
-        return new Request(UUID.randomUUID(), baseIndex, 1, null, Machines.put(Machines.key(1, 7, 1), Machines.item(length), returnOld));
+        return new Request(
+                UUID.randomUUID(),
+                baseIndex,
+                1,
+                null,
+                Machines.put(Machines.key(1, 7, 1), Machines.item(length), returnOld));
     }
 
     private int remembered() {

@@ -68,8 +68,8 @@ class NewerStateTest {
         StateMachine.Position before = group.machine.applied();
         byte[] known = CommandCodec.encode(
                 new Request(UUID.randomUUID(), before.index(), 1, null, Machines.put(KEY, Machines.item(4))));
-        byte[] newer =
-                CommandCodec.encode(new Request(UUID.randomUUID(), before.index(), 1, null, new Command.FinishIndex(1, 2)));
+        byte[] newer = CommandCodec.encode(
+                new Request(UUID.randomUUID(), before.index(), 1, null, new Command.FinishIndex(1, 2)));
         newer[1 + 16 + 1 + 8] = 77;
 
         assertThatThrownBy(() -> group.machine.apply(List.of(

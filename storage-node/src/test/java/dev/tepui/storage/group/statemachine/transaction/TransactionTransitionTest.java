@@ -117,8 +117,8 @@ class TransactionTransitionTest {
         assertThat(group.apply(Machines.delete(B))).isInstanceOf(Reply.Written.class);
         assertThat(group.apply(new Command.CancelTransaction(ID))).isEqualTo(new Reply.Decided(true));
         assertThat(group.machine.respond(new Read.GetTransactions(9)))
-                .isEqualTo(
-                        new ReadReply.TransactionsAre(List.of(), List.of(new ReadReply.Commitment(ID, List.of(0, 1), 0))));
+                .isEqualTo(new ReadReply.TransactionsAre(
+                        List.of(), List.of(new ReadReply.Commitment(ID, List.of(0, 1), 0))));
     }
 
     @Test
@@ -289,7 +289,8 @@ class TransactionTransitionTest {
 
     @Test
     void shouldRecordEveryChangeInItsOrder() {
-        group.apply(new Command.CaptureTable(1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
+        group.apply(new Command.CaptureTable(
+                1, 1, List.of(new Capture.Spec("stream", new Images(true, true), Capture.Use.READ)), null));
         group.apply(prepare(transaction(ID), B, A));
         group.apply(finish(ID, true));
 

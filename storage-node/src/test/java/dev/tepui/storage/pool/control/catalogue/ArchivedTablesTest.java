@@ -127,7 +127,8 @@ class ArchivedTablesTest {
             assertThat(backup.atMillis()).isBetween(deletedAt, deletedAt + 5_000);
             assertThat(backup.expiresAtMillis() - backup.atMillis()).isEqualTo(7 * 24 * 60 * MINUTE);
             assertThat(backup.archive())
-                    .isEqualTo(new Archive("pool", table.id(), table.continuousBackups().archive(), 3));
+                    .isEqualTo(new Archive(
+                            "pool", table.id(), table.continuousBackups().archive(), 3));
         });
 
         Reply restored = restore("orders", new RestoreSource(null, "orders", null, 0));
@@ -304,7 +305,8 @@ class ArchivedTablesTest {
         assertThat(job.work())
                 .isEqualTo(new Job.Restore(
                         restored.number(),
-                        new Archive("pool", source.id(), source.continuousBackups().archive(), 3),
+                        new Archive(
+                                "pool", source.id(), source.continuousBackups().archive(), 3),
                         70_000,
                         ARN + "orders",
                         null,

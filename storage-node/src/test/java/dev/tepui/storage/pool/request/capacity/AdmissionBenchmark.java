@@ -44,7 +44,8 @@ public class AdmissionBenchmark {
         }
     };
     private final Catalogue catalogue = new Catalogue(0, Collections.emptySortedMap());
-    private final CapacityCoordinatorClient keeping = new CapacityCoordinatorClient(() -> null, () -> 1, null, scheduler, () -> catalogue);
+    private final CapacityCoordinatorClient keeping =
+            new CapacityCoordinatorClient(() -> null, () -> 1, null, scheduler, () -> catalogue);
     private final TableCapacity unlimited = capacity(-1, Quotas.UNLIMITED);
     private final TableCapacity limited = capacity(MUCH, Quotas.UNLIMITED);
     private final TableCapacity withQuotas = capacity(MUCH, new Quotas(MUCH, MUCH, MUCH, MUCH));

@@ -53,7 +53,8 @@ final class SimulatedNodes {
 
         Node(String address) {
             this.address = address;
-            keeping = new CapacityCoordinatorClient(() -> leader, () -> address.equals(leader) ? term : 0, network.at(address), time, () -> catalogue);
+            keeping = new CapacityCoordinatorClient(
+                    () -> leader, () -> address.equals(leader) ? term : 0, network.at(address), time, () -> catalogue);
             shares = new LocalTokenBuckets(
                     address, keeping, time, () -> new Catalogue.Settings(SweepSettings.STANDARD, quotas, Tenants.NONE));
             network.at(address).handle(message -> {

@@ -52,8 +52,7 @@ class SentFramesTest {
         Set<MessageKind> kinds = new HashSet<>();
         exchanges().forEach(exchange -> kinds.add(MessageKind.of(exchange.request())));
         assertThat(kinds)
-                .containsExactlyInAnyOrder(
-                         MessageKind.READ_CONSISTENT, MessageKind.READ_EVENTUAL, MessageKind.BARRIER);
+                .containsExactlyInAnyOrder(MessageKind.READ_CONSISTENT, MessageKind.READ_EVENTUAL, MessageKind.BARRIER);
     }
 
     @Test

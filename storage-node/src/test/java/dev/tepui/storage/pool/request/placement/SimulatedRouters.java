@@ -17,7 +17,17 @@ record SimulatedRouters(VirtualTime time, RandomGenerator random, FakeNetwork ne
     }
 
     Router start(Supplier<Placement> placement, Member self, LocalReplicas local, Executor searchers) {
-        Router router = new Router(new Router.Parts(placement, self, local, network.at(self.address()), time, new Admission(time, 2, () -> -1, table -> Account.OWNER), new ReadThreads(Runnable::run, Runnable::run, searchers), new RequestFactory(random, () -> 1), random, RetryLimits.standard()));
+        Router router = new Router(new Router.Parts(
+                placement,
+                self,
+                local,
+                network.at(self.address()),
+                time,
+                new Admission(time, 2, () -> -1, table -> Account.OWNER),
+                new ReadThreads(Runnable::run, Runnable::run, searchers),
+                new RequestFactory(random, () -> 1),
+                random,
+                RetryLimits.standard()));
         network.at(self.address()).handle(new ForwardedRequests(router)::handle);
         return router;
     }

@@ -49,7 +49,8 @@ class ResourcePressureTest {
             Messenger messenger = network.at(member.address());
             ResourcePressure.Volume volume = new ResourcePressure.Volume(
                     () -> TOTAL, () -> free.getOrDefault(member.host(), TOTAL), Disk.AUTOMATIC_RESERVE);
-            ResourcePressure disks = new ResourcePressure(() -> placement, member, messenger, time, volume, () -> vectors.contains(member.host()));
+            ResourcePressure disks = new ResourcePressure(
+                    () -> placement, member, messenger, time, volume, () -> vectors.contains(member.host()));
             MessageDispatcher messages = new MessageDispatcher();
             disks.registerHandlers(messages);
             messenger.handle(messages);
@@ -196,7 +197,13 @@ class ResourcePressureTest {
         };
         VirtualTime ownTime = new VirtualTime();
         ResourcePressure.Volume volume = new ResourcePressure.Volume(() -> TOTAL, () -> TOTAL, Disk.AUTOMATIC_RESERVE);
-        ResourcePressure disks = new ResourcePressure(() -> Placement.initial(large, 3), large.byHost("a0").orElseThrow(), counting, ownTime, volume, () -> false);
+        ResourcePressure disks = new ResourcePressure(
+                () -> Placement.initial(large, 3),
+                large.byHost("a0").orElseThrow(),
+                counting,
+                ownTime,
+                volume,
+                () -> false);
         disks.start();
         ownTime.pass(9_500);
 

@@ -1,6 +1,5 @@
 package dev.tepui.storage.pool.request.transaction;
 
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
@@ -20,6 +19,7 @@ import dev.tepui.storage.task.Scheduler;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests tokens that are reused for different actions in other groups before their claim is written. */
@@ -48,7 +48,13 @@ class TokenClaimsTest {
     private final Transactions other = transactions(STANDSTILL);
 
     private Transactions transactions(Scheduler scheduler) {
-        return new Transactions(pool, new ConflictRetries(STANDSTILL, new Random(1)), scheduler, UUID::randomUUID, FakePoolTime.of(() -> 1_764_000_000_000L), UnaryOperator.identity());
+        return new Transactions(
+                pool,
+                new ConflictRetries(STANDSTILL, new Random(1)),
+                scheduler,
+                UUID::randomUUID,
+                FakePoolTime.of(() -> 1_764_000_000_000L),
+                UnaryOperator.identity());
     }
 
     @Test

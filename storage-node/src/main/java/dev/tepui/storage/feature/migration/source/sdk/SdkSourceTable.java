@@ -51,7 +51,11 @@ public final class SdkSourceTable implements SourceTable {
     private SdkSourceTable(SourceSettings settings, ExternalCredentials secrets, LongSupplier clockMillis) {
         name = settings.tableName();
         connection = new SourceConnection(settings, secrets);
-        followers = new StreamFollowers(new SdkStreamApi(connection, clockMillis), clockMillis, SdkSourceTable::pause, () -> Executors.newThreadPerTaskExecutor(
+        followers = new StreamFollowers(
+                new SdkStreamApi(connection, clockMillis),
+                clockMillis,
+                SdkSourceTable::pause,
+                () -> Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("migration-stream").factory()));
     }
 

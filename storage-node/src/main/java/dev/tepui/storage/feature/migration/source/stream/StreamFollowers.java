@@ -20,9 +20,10 @@ import java.util.function.Supplier;
  * Starts and resumes followers. Thread-safe. A start blocks, and throws {@link SourceException} on failure.
  *
  * @param pause blocks for some milliseconds
-     * @param executors creates the executor for the requests of one follower, which shuts it down
+ * @param executors creates the executor for the requests of one follower, which shuts it down
  */
-public record StreamFollowers(StreamApi api, LongSupplier clockMillis, LongConsumer pause, Supplier<ExecutorService> executors) {
+public record StreamFollowers(
+        StreamApi api, LongSupplier clockMillis, LongConsumer pause, Supplier<ExecutorService> executors) {
 
     /** An export's items are from within a minute of its time. */
     private static final long EXPORT_WINDOW_MILLIS = Duration.ofMinutes(1).toMillis();
@@ -30,16 +31,13 @@ public record StreamFollowers(StreamApi api, LongSupplier clockMillis, LongConsu
     /** How long a start waits for missing parents before it presumes that they have been trimmed. */
     private static final long LATE_PARENT_MILLIS = 10_000;
 
-
-
     /** Starts at the tip of every open shard. */
     public StreamFollower fromNow(String streamArn) {
         StreamOrigin origin = new StreamOrigin(streamArn, now(), false);
         ShardLineage lineage = ShardLineage.start(origin, awaitLineage(origin), now());
         Map<String, String> iterators = new HashMap<>();
         for (Shard shard : lineage.readable()) {
-            iterators.put(
-                    shard.id(), retry(() -> api.iterator(streamArn, shard.id(), IteratorType.LATEST, null)));
+            iterators.put(shard.id(), retry(() -> api.iterator(streamArn, shard.id(), IteratorType.LATEST, null)));
         }
         return new PollingFollower(this, new StreamCheckpoint(origin, origin.sinceMillis(), lineage), iterators);
     }

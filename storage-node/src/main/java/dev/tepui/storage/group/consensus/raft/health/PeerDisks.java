@@ -50,8 +50,8 @@ final class PeerDisks {
     /** Returns null for a failure. */
     static DiskHealth parse(Object response) {
         if (!(response instanceof Envelope envelope) || envelope.kind() != Envelope.REPLY) {
-return null;
-}
+            return null;
+        }
         ByteBuffer payload = ByteBuffer.wrap(envelope.payload());
         State state = payload.remaining() == RESPONSE_BYTES ? STATES.find(payload.get()) : null;
         return state == null ? null : new DiskHealth(state, payload.getLong());

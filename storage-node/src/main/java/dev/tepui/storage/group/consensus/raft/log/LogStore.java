@@ -281,7 +281,7 @@ public final class LogStore implements AutoCloseable {
 
     /** Encrypts an entry if encryption is enabled, because entries contain client data. */
     byte[] seal(byte[] key, byte[] entry) {
-        return ring == null  ? entry : ring.forWriting(KEY).seal(key, entry);
+        return ring == null ? entry : ring.forWriting(KEY).seal(key, entry);
     }
 
     /** Decrypts an entry, or returns a plaintext one unchanged. */

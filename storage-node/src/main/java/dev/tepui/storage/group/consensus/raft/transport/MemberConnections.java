@@ -78,10 +78,7 @@ public final class MemberConnections {
     /** Returns the open and verified connection to a member, or null. */
     public OutboundConnection find(Endpoint address) {
         HandshakeResult known = connections.get(address);
-        boolean usable = known != null
-                && known.isOpen()
-                && known.as() == handshakeVerifier.self()
-                ;
+        boolean usable = known != null && known.isOpen() && known.as() == handshakeVerifier.self();
         return usable ? known.connection() : null;
     }
 

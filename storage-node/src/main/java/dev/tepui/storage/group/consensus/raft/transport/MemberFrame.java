@@ -63,8 +63,8 @@ record MemberFrame(boolean isRequest, int id, Object message) {
             frame.putShort((short) 0);
         }
         frame.putShort((short) name.length()).putShort((short) 0).putInt(content.length);
-frame.put(name.getBytes(StandardCharsets.US_ASCII)).put(content);
-return Unpooled.wrappedBuffer(frame.array(), 0, frame.position());
+        frame.put(name.getBytes(StandardCharsets.US_ASCII)).put(content);
+        return Unpooled.wrappedBuffer(frame.array(), 0, frame.position());
     }
 
     /**

@@ -25,7 +25,8 @@ final class SimulatedMigration {
     SimulatedMigration(RandomGenerator random) {
         this.random = random;
         source = new SimulatedStream(random);
-        followers = new StreamFollowers(source, () -> source.nowMillis, millis -> source.nowMillis += millis, DeferredExecutor::new);
+        followers = new StreamFollowers(
+                source, () -> source.nowMillis, millis -> source.nowMillis += millis, DeferredExecutor::new);
     }
 
     /** Starts to follow, then copies the table. */

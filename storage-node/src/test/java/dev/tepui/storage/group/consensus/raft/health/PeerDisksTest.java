@@ -22,7 +22,8 @@ class PeerDisksTest {
 
     @Test
     void shouldCountNoFailureAsAReport() {
-        assertThat(PeerDisks.parse(Envelope.text(Envelope.REJECTED, "unknown kind of message 10"))).isNull();
+        assertThat(PeerDisks.parse(Envelope.text(Envelope.REJECTED, "unknown kind of message 10")))
+                .isNull();
         assertThat(PeerDisks.parse(new Envelope(Envelope.REPLY, new byte[1]))).isNull();
         assertThat(PeerDisks.parse(null)).isNull();
     }

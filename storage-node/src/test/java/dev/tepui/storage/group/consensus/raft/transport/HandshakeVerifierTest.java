@@ -87,7 +87,7 @@ class HandshakeVerifierTest {
 
     @Test
     void shouldRejectAMessageWithoutAHandshake() {
-FakeConnection connection = new FakeConnection();
+        FakeConnection connection = new FakeConnection();
 
         assertThat(handshakeVerifier.rejectionReason(connection)).isEqualTo("the sender has not sent a handshake");
     }
