@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the archives of the {@code tepui} command. Both have the launchers in {@code bin} and the jars in {@code lib}.
- * The archive for one platform adds a Java runtime, RocksDB's unpacked library and an AOT cache.
+ * The archive for one platform adds a Java runtime, unpacked native libraries and an AOT cache.
  *
  * @param work a working directory
  * @param target the output directory
@@ -42,19 +42,17 @@ record CommandArchive(Checkout checkout, Path work, Path target) {
 
     /** Builds the archive with the runtime that {@link JavaRuntime#link} has created. */
     Built withRuntime(Path java, Machine machine) throws IOException, InterruptedException {
-        List<Path> libraries = new ArrayList<>(checkout.jars("cli/target/lib"));
-        Path rocks = libraries.stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("rocksdbjni-"))
-                .findFirst()
-                .orElseThrow();
-        libraries.set(libraries.indexOf(rocks), Staging.withoutLibraries(rocks, work.resolve("slim")));
-        Path home = stage("linux-" + machine.architecture(), libraries);
-        Staging.extract(rocks, machine.rocksLibrary(), home.resolve("lib/native"));
+        UnpackedJars unpacked = UnpackedJars.of(
+                checkout.jars("cli/target/lib"), machine, Staging.emptyDirectory(work.resolve("unpacked")));
+        Path home = stage("linux-" + machine.architecture(), unpacked.jars());
+        for (Path library : unpacked.nativeLibraries()) {
+            Files.copy(library, Staging.directory(home.resolve("lib/native")).resolve(library.getFileName()));
+        }
         copyTree(java, home.resolve("runtime"));
         // The JVM rejects an AOT cache if a jar's modification time differs from the one in the training run.
         Tarball.setModificationTimes(home);
         ServeTraining.writeCache(checkout, home.resolve("bin/tepui"), home.resolve("lib/serve.aot"));
-        return pack(home, libraries, true);
+        return pack(home, unpacked.jars(), true);
     }
 
     private Path stage(String platform, List<Path> libraries) throws IOException {

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ final class Images {
 
     private final Path work;
     private final Path target;
-    private final Path rocksLibrary;
+    private final UnpackedJars nodeJars;
     private final Base base;
 
     private Images(Checkout checkout, Path java, String baseImage, Path work, Path target) {
@@ -47,8 +46,8 @@ final class Images {
         this.java = java;
         this.work = Staging.emptyDirectory(work);
         this.target = Staging.emptyDirectory(target);
-        rocksLibrary = StorageNodeImage.rocksLibrary(checkout, machine, work);
-        base = baseImage == null ? Base.build(java, work, List.of(rocksLibrary)) : Base.of(baseImage);
+        nodeJars = UnpackedJars.of(checkout.jars("storage-node/target/lib"), machine, work.resolve("unpacked"));
+        base = baseImage == null ? Base.build(java, work, nodeJars.nativeLibraries()) : Base.of(baseImage);
     }
 
     /**
@@ -78,7 +77,7 @@ final class Images {
      * @param aotCache the cache of an earlier build from the same inputs; a training run creates it if it is missing
      */
     Built storageNode(Path aotCache) {
-        ImagePlan plan = StorageNodeImage.plan(checkout, rocksLibrary, work);
+        ImagePlan plan = StorageNodeImage.plan(checkout, nodeJars, work);
         if (java == null) {
             // Only the JVM that has created a cache accepts it.
             return build(plan);

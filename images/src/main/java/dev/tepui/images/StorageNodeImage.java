@@ -9,11 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Plans the storage node image. RocksDB's native library is a separate file in the image: its jar holds fifteen
- * libraries for various systems, and would unpack the right one into the temporary directory at every start, which
- * would then have to allow executables.
- */
+/** Plans the storage node image. */
 final class StorageNodeImage {
     private static final String LIBRARIES = ImagePlan.APP + "/lib";
     private static final String NATIVE = ImagePlan.APP + "/native";
@@ -26,17 +22,8 @@ final class StorageNodeImage {
 
     private StorageNodeImage() {}
 
-    /** RocksDB's library for a machine, copied out of its jar into {@code work}, an empty directory. */
-    static Path rocksLibrary(Checkout checkout, Machine machine, Path work) {
-        return Staging.extract(rocksJar(checkout), machine.rocksLibrary(), work.resolve("native"));
-    }
-
-    /** Plans the image; {@code work} is the directory of {@link #rocksLibrary}. */
-    static ImagePlan plan(Checkout checkout, Path rocksLibrary, Path work) {
-        Path rocksJar = rocksJar(checkout);
-        List<Path> libraries = new ArrayList<>(checkout.jars("storage-node/target/lib"));
-        libraries.remove(rocksJar);
-        libraries.add(Staging.withoutLibraries(rocksJar, work.resolve("slim")));
+    static ImagePlan plan(Checkout checkout, UnpackedJars dependencies, Path work) {
+        List<Path> libraries = new ArrayList<>(dependencies.jars());
         checkout.jars("cli/target/lib").stream()
                 .filter(jar -> jar.getFileName().toString().matches(SERVE_LIBRARIES))
                 .forEach(libraries::add);
@@ -46,7 +33,7 @@ final class StorageNodeImage {
         Path classPath = Staging.write(work.resolve(CLASS_PATH_FILE), "-cp\n" + classPath(checkout, libraries) + "\n");
         List<FileEntriesLayer> layers = List.of(
                 Layers.volumes(Staging.directory(work.resolve("empty")), List.of("/tmp", "/var/lib/tepui")),
-                Layers.files("native", List.of(rocksLibrary), NATIVE),
+                Layers.files("native", dependencies.nativeLibraries(), NATIVE),
                 Layers.files("dependencies", libraries, LIBRARIES),
                 Layers.files(
                         "application",
@@ -77,13 +64,6 @@ final class StorageNodeImage {
         // Otherwise RocksDB detects the C library by running binaries that the image lacks.
         result.put("ROCKSDB_MUSL_LIBC", "false");
         return result;
-    }
-
-    private static Path rocksJar(Checkout checkout) {
-        return checkout.jars("storage-node/target/lib").stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("rocksdbjni-"))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** Sorted, so that the class path is identical in every start and every build. */
