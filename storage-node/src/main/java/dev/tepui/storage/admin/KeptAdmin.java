@@ -82,7 +82,7 @@ public record KeptAdmin(Tables tables, Groups groups, TableStates states, PoolTi
                     if (!catalogue.supports(PoolFeature.UNDOABLE_DELETIONS)) {
                         return rejected(
                                 Reply.Rejected.Kind.RESOURCE_IN_USE,
-                                "Deleted tables and backups can be kept when all members of the pool have been upgraded");
+                                "Deleted tables and backups can be kept when all members have been upgraded");
                     }
                     if (body.kind() == KeptState.Kind.TABLE) {
                         String name = request.account().qualify(target);

@@ -13,8 +13,7 @@ import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.request.protection.ResourcePressure;
-import dev.tepui.storage.task.PeriodicTask;
-import dev.tepui.storage.task.Worker;
+import dev.tepui.storage.task.PeriodicWorker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Measures the deleted tables on this member, and purges those that {@link EvictionPolicy} selects. */
-public final class KeptTableEvictor implements Worker {
+public final class KeptTableEvictor extends PeriodicWorker {
     private static final Logger LOG = LoggerFactory.getLogger(KeptTableEvictor.class);
     private static final long PERIOD_MILLIS = 1_000;
 
@@ -45,7 +44,7 @@ public final class KeptTableEvictor implements Worker {
     private final PoolMember pool;
     private final Store store;
     private final BackgroundRunner runner;
-    private final PeriodicTask task;
+    private final Executor thread;
 
     // Accessed by one round at a time.
     private final Map<Table, Long> purgedAtMillis = new HashMap<>();
@@ -56,27 +55,18 @@ public final class KeptTableEvictor implements Worker {
     private volatile long keptBytes;
 
     public KeptTableEvictor(PoolMember pool, Store store, BackgroundRunner runner) {
+        super("kept-eviction", PERIOD_MILLIS, runner);
         this.pool = pool;
         this.store = store;
         this.runner = runner;
-        Executor thread = runner.lane("kept-eviction", 1);
-        task = new PeriodicTask(
-                "kept-eviction",
-                PERIOD_MILLIS,
-                runner,
-                () -> isDue()
-                        ? CompletableFuture.supplyAsync(this::victims, thread).thenCompose(this::evict)
-                        : CompletableFuture.completedFuture(null));
+        thread = runner.lane("kept-eviction", 1);
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-        task.close();
+    protected CompletionStage<Void> round() {
+        return isDue()
+                ? CompletableFuture.supplyAsync(this::victims, thread).thenCompose(this::evict)
+                : CompletableFuture.completedFuture(null);
     }
 
     /** The space that deleted tables take on this member, including purged ones whose files still exist. */

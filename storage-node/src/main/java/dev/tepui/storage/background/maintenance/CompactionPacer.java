@@ -8,9 +8,9 @@ import dev.tepui.storage.pool.request.admission.Costs;
 import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.protection.Disk;
 import dev.tepui.storage.task.Pacer;
-import dev.tepui.storage.task.PeriodicTask;
-import dev.tepui.storage.task.Worker;
+import dev.tepui.storage.task.PeriodicWorker;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Reports the state of the store and its volume to the background budget, and keeps flushes and compactions within that
  * budget. They get exponentially more as they fall behind, so that writes never stall because of this limit.
  */
-public final class CompactionPacer implements Worker {
+public final class CompactionPacer extends PeriodicWorker {
     private static final long PERIOD_MILLIS = 200;
 
     /** A compaction reads each byte that it writes, and the cost of the two is that of one written byte. */
@@ -38,9 +38,9 @@ public final class CompactionPacer implements Worker {
 
     private final Compactions compactions;
     private final SyncDelays syncs;
+    private final Executor thread;
     private final Supplier<Disk> disk;
     private final BackgroundBudget budget;
-    private final PeriodicTask task;
 
     // Accessed by one run at a time.
     private long transferredBytes;
@@ -48,26 +48,24 @@ public final class CompactionPacer implements Worker {
     private boolean isActive;
 
     public CompactionPacer(Compactions compactions, SyncDelays syncs, Supplier<Disk> disk, BackgroundRunner runner) {
+        super("compaction-pacing", PERIOD_MILLIS, runner);
         this.compactions = compactions;
         this.syncs = syncs;
         this.disk = disk;
         this.budget = runner.budget();
         // RocksDB holds the lock of its properties during some disk operations, which must not block the timer.
-        Executor thread = runner.lane("compaction-pacing", 1);
-        this.task = new PeriodicTask("compaction-pacing", PERIOD_MILLIS, runner, () -> {
-            SyncDelays.Verdict verdict = syncs.poll();
-            return isActive
-                            || verdict != SyncDelays.Verdict.UNKNOWN
-                            || budget.isLimited()
-                            || compactions.transferredBytes() != transferredBytes
-                    ? CompletableFuture.runAsync(() -> adapt(verdict), thread)
-                    : CompletableFuture.completedFuture(null);
-        });
+        thread = runner.lane("compaction-pacing", 1);
     }
 
     @Override
-    public void start() {
-        task.start();
+    protected CompletionStage<Void> round() {
+        SyncDelays.Verdict verdict = syncs.poll();
+        return isActive
+                        || verdict != SyncDelays.Verdict.UNKNOWN
+                        || budget.isLimited()
+                        || compactions.transferredBytes() != transferredBytes
+                ? CompletableFuture.runAsync(() -> adapt(verdict), thread)
+                : CompletableFuture.completedFuture(null);
     }
 
     private void adapt(SyncDelays.Verdict verdict) {
@@ -99,11 +97,5 @@ public final class CompactionPacer implements Worker {
                 ? Double.POSITIVE_INFINITY
                 : DISK_FLOOR_BYTES_PER_SECOND
                         * Math.pow(DISK_FACTOR_PER_CYCLE, Math.max(backlog.cycles() - 1, 2 * backlog.flushUrgency()));
-    }
-
-    /** Stops the task. Closing the store removes the limit. */
-    @Override
-    public void close() {
-        task.close();
     }
 }

@@ -8,9 +8,8 @@ import dev.tepui.storage.model.pool.Placement;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.OperationalException;
-import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>The mover is stateless. Every step is derived from the placement and the group's voters, so a new leader can
  * resume after a failover. It makes one change per group at a time. Thread-safe.
  */
-public final class GroupMover implements Worker {
+public final class GroupMover extends PeriodicWorker.Polling {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMover.class);
     private static final long PERIOD_MILLIS = 500;
 
@@ -43,7 +42,6 @@ public final class GroupMover implements Worker {
     private final Supplier<List<Replica>> replicas;
     private final String self;
     private final BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy;
-    private final PeriodicTask task;
 
     /**
      * @param replicas this node's replicas
@@ -57,27 +55,17 @@ public final class GroupMover implements Worker {
             String self,
             Scheduler scheduler,
             BiFunction<Integer, Member, CompletionStage<Boolean>> verifyLastCopy) {
+        super("group-moves", PERIOD_MILLIS, scheduler);
         this.groups = groups;
         this.tables = tables;
         this.replicas = replicas;
         this.self = self;
         this.verifyLastCopy = verifyLastCopy;
-        this.task = PeriodicTask.of("group-moves", PERIOD_MILLIS, scheduler, this::round)
-                .withLongRuns();
+        task.withLongRuns();
     }
 
     @Override
-    public void start() {
-        task.start();
-    }
-
-    @Override
-    public void close() {
-
-        task.close();
-    }
-
-    private void round() {
+    protected void poll() {
         replicas.get().forEach(this::poll);
     }
 

@@ -10,8 +10,7 @@ import dev.tepui.storage.model.pool.GroupLayout;
  *
  * <p>The commands are declared by subject in the interfaces that this one extends. It inherits them as member types, so
  * callers write {@code Command.PutItem}. A new command needs a record there, which is a {@link DataCommand} or a
- * {@link CatalogueCommand}, and a {@link CommandKind}. The compiler then requires a case in the codec, the dispatch and
- * the {@code UpgradeGate}.
+ * {@link CatalogueCommand}, and a {@link CommandKind}. The compiler then requires a case in the codec and the dispatch.
  */
 public sealed interface Command
         extends ItemCommands,

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.region.SettingVersions;
 import dev.tepui.storage.model.region.TombstoneWatermark;
 import dev.tepui.storage.model.region.VersionTimestamp;
 import dev.tepui.storage.model.region.VersioningSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,6 +23,7 @@ import java.util.Objects;
  * @param all the replica regions in the order in which they were added, including those that are leaving
  * @param watermark the results of anti-entropy with those regions
  */
+@RecordBuilder
 public record TableReplicas(
         VersioningSettings versioning,
         boolean isEnding,
@@ -31,14 +33,14 @@ public record TableReplicas(
         boolean isSettled,
         Settings settings,
         List<TableReplica> all,
-        TombstoneWatermark watermark) {
+        TombstoneWatermark watermark)
+        implements TableReplicasBuilder.With {
     /** The state of a table without replica regions. */
     public static final TableReplicas NONE =
             new TableReplicas(null, false, null, true, true, true, null, List.of(), TombstoneWatermark.NONE);
 
     /** The state of a new table that may have to receive its items from other regions. */
-    static final TableReplicas AWAITED =
-            new TableReplicas(null, false, null, true, false, true, null, List.of(), TombstoneWatermark.NONE);
+    static final TableReplicas AWAITED = NONE.withIsFilled(false);
 
     /**
      * The settings that must be equal in all regions.
@@ -103,8 +105,7 @@ public record TableReplicas(
     }
 
     TableReplicas settled(boolean areThey) {
-        return new TableReplicas(
-                versioning, isEnding, hasFirstItems, isProtected, isFilled, areThey, settings, all, watermark);
+        return withIsSettled(areThey);
     }
 
     /** Returns the state of a table that keeps version timestamps from now on, under a dedicated table number. */
@@ -142,30 +143,19 @@ public record TableReplicas(
             return this;
         }
         Settings own = new Settings(settings.stamp().next(nowMillis, versioning.region()), wanted);
-        return new TableReplicas(
-                versioning, isEnding, hasFirstItems, isProtected, isFilled, isSettled, own, all, watermark);
+        return with(own);
     }
 
     /** Returns a copy that prevents or allows the removal of this region by clients. */
     public TableReplicas withProtection(boolean wanted) {
-        return new TableReplicas(
-                versioning, isEnding, hasFirstItems, wanted, isFilled, isSettled, settings, all, watermark);
+        return withIsProtected(wanted);
     }
 
     /** Returns a copy without a region that has left. */
     public TableReplicas without(String region) {
         List<TableReplica> others =
                 all.stream().filter(replica -> !replica.region().equals(region)).toList();
-        return new TableReplicas(
-                versioning,
-                isEnding,
-                hasFirstItems,
-                isProtected,
-                isFilled,
-                isSettled,
-                settings,
-                others,
-                watermark.withJoinedTables(tableIds(all), tableIds(others)));
+        return withAll(others).with(watermark.withJoinedTables(tableIds(all), tableIds(others)));
     }
 
     /** Returns the IDs of the remote tables to which changes are replicated. */
@@ -178,13 +168,11 @@ public record TableReplicas(
 
     /** Returns a copy with new anti-entropy results. */
     public TableReplicas with(TombstoneWatermark latest) {
-        return new TableReplicas(
-                versioning, isEnding, hasFirstItems, isProtected, isFilled, isSettled, settings, all, latest);
+        return withWatermark(latest);
     }
 
     /** Returns a copy with other shared settings. */
     public TableReplicas with(Settings latest) {
-        return new TableReplicas(
-                versioning, isEnding, hasFirstItems, isProtected, isFilled, isSettled, latest, all, watermark);
+        return withSettings(latest);
     }
 }

@@ -11,6 +11,9 @@ import dev.tepui.storage.api.connection.ApiServerConfig;
 import dev.tepui.storage.api.http.ApiServer;
 import dev.tepui.storage.metrics.TableScopedMetrics;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -19,7 +22,9 @@ import dev.tepui.storage.node.NodeExtension;
 import dev.tepui.storage.pool.control.catalogue.ReplicatedTables;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
+import dev.tepui.storage.task.Timeline;
 import io.prometheus.client.CollectorRegistry;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.helpers.NOPLogger;
@@ -92,5 +98,25 @@ final class WarmUpApi {
                 new AccessGate.Parts(() -> settings, signatures, Authorization.OPEN, null, clock),
                 (caller, operation, why, passes) -> {},
                 new AuditLog(NOPLogger.NOP_LOGGER, TrainingRequests.REGION, clock));
+    }
+
+    /**
+     * Routes the requests of a {@link RequestWarmUp} like those of a client, but turns each write into the deletion of
+     * its item. The warm-up's table therefore stays empty, and no data changes.
+     */
+    private record WarmUpGroups(Groups groups) implements ForwardingGroups {
+
+        @Override
+        public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
+            return command instanceof Command.OfItem item
+                    ? groups.write(group, new Command.DeleteItem(item.write()), attemptOrNull)
+                    : CompletableFuture.failedFuture(
+                            new Groups.UnavailableException("the warm-up writes only single items"));
+        }
+
+        @Override
+        public Groups timedBy(Timeline request) {
+            return new WarmUpGroups(groups.timedBy(request));
+        }
     }
 }

@@ -6,7 +6,6 @@ import dev.tepui.storage.group.consensus.Messenger;
 import dev.tepui.storage.model.identity.Grant;
 import dev.tepui.storage.model.identity.Permission;
 import dev.tepui.storage.model.identity.Principal.ServiceAccount;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.pool.control.provisioning.AccessReviews;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
@@ -45,7 +44,6 @@ class GrantCacheTest {
     private final List<String> asked = new ArrayList<>();
     private final Map<String, GrantCache> others = new TreeMap<>();
     private boolean isThere = true;
-    private int version = PoolVersion.NEWEST;
     private CompletableFuture<Void> responding = CompletableFuture.completedFuture(null);
 
     private GrantCache rights() {

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.Mode;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.AccessSettings.StaticKey;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -39,7 +38,6 @@ final class RoleServer implements AutoCloseable {
 
     final TestLog audit = new TestLog();
     final VirtualTime time = new VirtualTime();
-    volatile int poolVersion = PoolVersion.NEWEST;
     private volatile AccessSettings settings;
     private TestServer server;
 

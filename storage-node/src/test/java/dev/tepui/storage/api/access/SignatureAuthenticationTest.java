@@ -22,6 +22,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,20 +89,26 @@ class SignatureAuthenticationTest {
         }
 
         Principal sender() {
-            Sessions sessions = (id, token) -> id.equals(KEY) && token.equals(TOKEN)
-                    ? Optional.of(new Sessions.Session(SECRET, ORDERS, NOW + 1))
-                    : Optional.empty();
+            return sender(authentication(() -> SETTINGS));
+        }
+
+        Principal sender(SignatureAuthentication authentication) {
             RequestHead head = new RequestHead(method, target);
             headers.forEach(header -> head.add(header[0], header[1]));
-            return new SignatureAuthentication(() -> SETTINGS, sessions, () -> NOW)
-                    .begin(head, service)
-                    .verify(body);
+            return authentication.begin(head, service).verify(body);
         }
 
         @Override
         public String toString() {
             return name;
         }
+    }
+
+    private static SignatureAuthentication authentication(Supplier<AccessSettings> settings) {
+        Sessions sessions = (id, token) -> id.equals(KEY) && token.equals(TOKEN)
+                ? Optional.of(new Sessions.Session(SECRET, ORDERS, NOW + 1))
+                : Optional.empty();
+        return new SignatureAuthentication(settings, sessions, () -> NOW);
     }
 
     private static List<Case> cases() throws IOException {
@@ -133,12 +141,31 @@ class SignatureAuthenticationTest {
                 changed.add(signed.with(i, header[0].equals("X-Amz-Date") ? "20150830T123601Z" : header[1] + "x"));
             }
         }
+        SignatureAuthentication knowingSigner = authentication(() -> SETTINGS);
+        assertThat(signed.sender(knowingSigner)).isEqualTo(signed.sender(knowingSigner));
+        assertThat(changed)
+                .allSatisfy(one ->
+                        assertThatThrownBy(() -> one.sender(knowingSigner)).isInstanceOf(ApiError.class));
         assertThat(changed)
                 .hasSizeGreaterThan(5)
                 .allSatisfy(one -> assertThatThrownBy(one::sender)
                         .isInstanceOfSatisfying(
                                 ApiError.class,
                                 rejected -> assertThat(rejected.type()).isEqualTo(Type.INVALID_SIGNATURE)));
+    }
+
+    @Test
+    void shouldRejectAKnownSignerOnceItsKeyIsRevoked() throws IOException {
+        AtomicReference<AccessSettings> settings = new AtomicReference<>(SETTINGS);
+        SignatureAuthentication authentication = authentication(settings::get);
+        Case signed = named("post-vanilla");
+        assertThat(signed.sender(authentication)).isEqualTo(new Principal.Root(KEY));
+
+        settings.set(new AccessSettings(Mode.REQUIRED, List.of(), List.of(), List.of()));
+
+        assertThatThrownBy(() -> signed.sender(authentication))
+                .isInstanceOfSatisfying(
+                        ApiError.class, rejected -> assertThat(rejected.type()).isEqualTo(Type.UNRECOGNIZED_CLIENT));
     }
 
     private static byte[] changed(byte[] body) {

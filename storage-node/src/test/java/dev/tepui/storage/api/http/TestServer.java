@@ -103,7 +103,6 @@ public final class TestServer implements AutoCloseable {
     private final Function<ResponseCache, DaxServer> accelerators;
     private final ResponseCache cache;
     private DaxServer accelerator;
-    private volatile int version = PoolVersion.NEWEST;
 
     /** Behaves like the scheduler of a stopping process: it never runs a task. */
     private static final class ClosedScheduler implements LocalScheduler {
@@ -193,7 +192,12 @@ public final class TestServer implements AutoCloseable {
         // IDs are the same in every run.
         AtomicInteger backupIds = new AtomicInteger();
         Backups backups = new Backups(
-                pool, () -> "pool", true, () -> version, FakePoolTime.of(pool::nowMillis), backupIds::incrementAndGet);
+                pool,
+                () -> "pool",
+                true,
+                () -> PoolVersion.NEWEST,
+                FakePoolTime.of(pool::nowMillis),
+                backupIds::incrementAndGet);
         others.putAll(BackupOperations.of(pool, backups, pool, new TableEncryption(REGION, false, null)));
         others.putAll(ImportExportOperations.of(MODEL, pool, backups, new TableEncryption(REGION, false, null)));
         others.putAll(BulkOperations.of(MODEL, pool, backups, REGION));
@@ -244,11 +248,6 @@ public final class TestServer implements AutoCloseable {
                         cacheOrNull));
         accelerator = accelerators.apply(null);
         server.start().toCompletableFuture().join();
-    }
-
-    /** Sets the pool version that backups and autoscaling see. */
-    public void runAs(int poolVersion) {
-        version = poolVersion;
     }
 
     /** Starts the DAX server too. Call once. */

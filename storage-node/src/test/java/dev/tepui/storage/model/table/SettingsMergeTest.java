@@ -125,7 +125,7 @@ class SettingsMergeTest {
     }
 
     @Test
-    void shouldGiveACombinationAStampThatOlderReleasesTake() {
+    void shouldGiveACombinationANewerStampThanItsParts() {
         east.apply(createIndex(east, "a", "x", KeyType.S));
         west.apply(timeToLive(west, "expires"));
 

@@ -12,7 +12,7 @@ import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
-import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Bounds the replication backlog of an unreachable region. Runs on the catalogue's leader. If a change has been pending
  * for too long, its group resends all items and deletions when the region returns, instead of replaying all changes.
  */
-final class RegionBacklogLimiter {
+final class RegionBacklogLimiter extends PeriodicWorker.Polling {
     private static final Logger LOG = LoggerFactory.getLogger(RegionBacklogLimiter.class);
     private static final long PERIOD_MAX_MILLIS = 60_000;
     private static final CompletionStage<Void> NOTHING = CompletableFuture.completedFuture(null);
@@ -35,7 +35,6 @@ final class RegionBacklogLimiter {
     private final BooleanSupplier leads;
     private final PoolTime poolTime;
     private final long awayMillis;
-    private final PeriodicTask task;
 
     /**
      * @param leads whether this node leads the catalogue
@@ -48,24 +47,16 @@ final class RegionBacklogLimiter {
             PoolTime poolTime,
             Scheduler scheduler,
             long awayMillis) {
+        super("region-backlog-limit", Math.min(PERIOD_MAX_MILLIS, awayMillis / 10), scheduler);
         this.groups = groups;
         this.tables = tables;
         this.leads = leads;
         this.poolTime = poolTime;
         this.awayMillis = awayMillis;
-        task = PeriodicTask.of(
-                "region-backlog-limit", Math.min(PERIOD_MAX_MILLIS, awayMillis / 10), scheduler, this::round);
     }
 
-    void start() {
-        task.start();
-    }
-
-    void close() {
-        task.close();
-    }
-
-    private void round() {
+    @Override
+    protected void poll() {
         if (leads.getAsBoolean()) {
             IntStream.range(0, groups.count()).forEach(group -> task.fork("group=" + group, () -> check(group)));
         }

@@ -2,9 +2,8 @@ package dev.tepui.storage.pool.control.catalogue;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.task.PeriodicTask;
+import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Scheduler;
-import dev.tepui.storage.task.Worker;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>All pending work is recorded in the catalogue and every step is idempotent, so another node starts over after a
  * restart or failover. For the same reason, two leaders of different terms may run a step concurrently.
  */
-public final class TableStepRunner implements Worker {
+public final class TableStepRunner extends PeriodicWorker.Polling {
     private static final Logger LOG = LoggerFactory.getLogger(TableStepRunner.class);
     private static final long PERIOD_MILLIS = 200;
 
@@ -44,7 +43,6 @@ public final class TableStepRunner implements Worker {
     private final BooleanSupplier leading;
     private final Scheduler scheduler;
     private final Map<Integer, Long> waiting = new ConcurrentHashMap<>();
-    private final PeriodicTask task;
 
     // Confined to the scheduler's thread.
     private final Set<Table> settled = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -53,16 +51,11 @@ public final class TableStepRunner implements Worker {
     /** {@code steps} may grow until {@link #start}. */
     public TableStepRunner(
             List<TableStep> steps, Supplier<Catalogue> catalogue, BooleanSupplier leading, Scheduler scheduler) {
+        super("table-changes", PERIOD_MILLIS, scheduler);
         this.steps = steps;
         this.catalogue = catalogue;
         this.leading = leading;
         this.scheduler = scheduler;
-        this.task = PeriodicTask.of("table-changes", PERIOD_MILLIS, scheduler, this::round);
-    }
-
-    @Override
-    public void start() {
-        task.start();
     }
 
     /** Polls at once. Does not block, so it may be called while the catalogue is being changed. */
@@ -71,11 +64,7 @@ public final class TableStepRunner implements Worker {
     }
 
     @Override
-    public void close() {
-        task.close();
-    }
-
-    private void round() {
+    protected void poll() {
         long now = scheduler.nowMillis();
         waiting.values().removeIf(until -> until <= now);
         if (now - settledSinceMillis >= SETTLED_MILLIS) {

@@ -9,7 +9,6 @@ import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Caller;
 import dev.tepui.storage.model.identity.Principal;
-import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.wire.error.ApiError;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -30,7 +29,6 @@ class StsEndpointTest {
     private TestIssuer issuer;
     private String token;
     private Account account = Account.OWNER;
-    private int poolVersion = PoolVersion.NEWEST;
     private long nowMillis = NOW * 1_000;
     private CompletableFuture<Boolean> review = CompletableFuture.completedFuture(true);
     private final List<String> reviewed = new ArrayList<>();

@@ -136,19 +136,6 @@ class ArchivedTablesTest {
     }
 
     @Test
-    void shouldRetainNoRecoveryWindowBeforeAllMembersCanReadIt() {
-        long first = time.nowMillis();
-        deleteAfterAMinute(declare("orders", true));
-
-        assertThat(groups.catalogue().backups().values())
-                .singleElement()
-                .extracting(Backup::window)
-                .isNull();
-        assertThat(kind(restore("copy", new RestoreSource(null, "orders", null, first))))
-                .isEqualTo(Kind.INVALID_RESTORE_TIME);
-    }
-
-    @Test
     void shouldSelectTheIncarnationOfATableByTime() {
         Table first = declare("orders", true);
         deleteAfterAMinute(first);
@@ -424,29 +411,6 @@ class ArchivedTablesTest {
                 .isEqualTo(new Reply.Rejected(
                         Kind.VALIDATION, "A restored table must have the key of its source: pk (HASH, type S)"));
         assertThat(now("copy")).isNull();
-    }
-
-    /** A member that has not been upgraded would stop at such a command in the log. */
-    @Test
-    void shouldWriteNoBackupCommandsBeforeAllMembersSupportThem() {
-        MachineGroups older = new MachineGroups(1);
-        Tables ofOlder = tablesOf(older);
-        ContinuousBackupsSpecification on = new ContinuousBackupsSpecification(true, null);
-        ContinuousBackupsSpecification off = new ContinuousBackupsSpecification(false, null);
-
-        assertThat(kind(ofOlder.declare(definition("orders", on), null)
-                        .toCompletableFuture()
-                        .join()))
-                .isEqualTo(Kind.BACKUPS_UNAVAILABLE);
-        assertThat(older.appliedIndex(Replica.CATALOGUE)).isZero();
-
-        ofOlder.declare(definition("orders", off), null);
-        assertThat(older.catalogue().get("orders").definition()).isEqualTo(definition("orders", null));
-        assertThat(kind(ofOlder.change("orders", TableChange.of(on))
-                        .toCompletableFuture()
-                        .join()))
-                .isEqualTo(Kind.BACKUPS_UNAVAILABLE);
-        assertThat(older.appliedIndex(Replica.CATALOGUE)).isOne();
     }
 
     private static Kind kind(Reply reply) {
