@@ -1977,8 +1977,9 @@ spec:
                         anyOf:
                         - type: "integer"
                         - type: "string"
-                        description: "The size of all items and index entries from\
-                          \ which writes that add data are rejected, such as `10Gi`."
+                        description: "The size of all items, index entries and retained\
+                          \ changes from which writes that add data are rejected,\
+                          \ such as `10Gi`."
                         minimum: 1000000.0
                         pattern: "^([0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|Pi|Ei|k|M|G|T|P|E)|[0-9]{7,})$"
                         x-kubernetes-int-or-string: true
@@ -2036,9 +2037,9 @@ spec:
                               anyOf:
                               - type: "integer"
                               - type: "string"
-                              description: "The size of all items and index entries\
-                                \ from which writes that add data are rejected, such\
-                                \ as `10Gi`."
+                              description: "The size of all items, index entries and\
+                                \ retained changes from which writes that add data\
+                                \ are rejected, such as `10Gi`."
                               minimum: 1000000.0
                               pattern: "^([0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|Pi|Ei|k|M|G|T|P|E)|[0-9]{7,})$"
                               x-kubernetes-int-or-string: true
@@ -2527,8 +2528,7 @@ spec:
                 type: "integer"
               integrity:
                 description: "The verification and repair of the data. It keeps the\
-                  \ last report of an unreachable member. Absent if the members' release\
-                  \ does not verify data."
+                  \ last report of an unreachable member. "
                 properties:
                   damage:
                     description: "Up to 20 cases of unrepaired damage, and the latest\

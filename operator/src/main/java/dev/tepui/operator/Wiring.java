@@ -257,7 +257,7 @@ public class Wiring {
             NodeClient nodes, AdminTokens tokens, NamespaceClaims claims, OperatorSettings settings, Clock clock) {
         boolean zonesAreKnown = settings.defaultPool().shared().isPresent()
                 || defaultPoolTemplate(settings.defaultPool())
-                        .map(spec -> spec.getZones() != null)
+                        .map(spec -> spec.zones != null)
                         .orElse(true);
         ResourceRename renaming = new ResourceRename(settings.table().renaming(), clock);
         return new TableObserver(nodes, tokens, claims, renaming, zonesAreKnown, clock);

@@ -100,7 +100,7 @@ final class MigratePlanCommand implements Callable<Integer> {
                 .withNamespace(plugin.namespace())
                 .build());
         table.setSpec(MigrationManifest.spec(observed, source, readUnits));
-        table.getSpec().setPoolRef(pool == null ? null : Names.reference(pool));
+        table.getSpec().poolRef = pool == null ? null : Names.reference(pool);
         table.setStatus(null);
         List<Check> checks = new ArrayList<>(SourceChecks.of(observed, awsOptions()));
         if (observed.continuousBackups() != null) {
@@ -114,7 +114,7 @@ final class MigratePlanCommand implements Callable<Integer> {
         terminal.note("Checks:");
         checks.forEach(check -> terminal.note(check.line().indent(2).stripTrailing()));
         terminal.note(MigrationEstimate.of(
-                        observed.table(), table.getSpec().getMigration().copy().maxReadCapacityUnits())
+                        observed.table(), table.getSpec().migration.copy().maxReadCapacityUnits())
                 .stripTrailing());
         return checks.stream().anyMatch(check -> check.result() == Check.Result.FAILED)
                 ? ExitCode.UNHEALTHY

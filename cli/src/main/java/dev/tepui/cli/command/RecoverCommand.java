@@ -52,7 +52,7 @@ final class RecoverCommand extends ClusterCommand {
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException {
         StoragePool pool = reconciled(cluster, terminal, cluster.pool(name));
-        PoolQuorumLoss loss = pool.getStatus() == null ? null : pool.getStatus().getQuorumLoss();
+        PoolQuorumLoss loss = pool.getStatus() == null ? null : pool.getStatus().quorumLoss;
         // A rejection needs all members, so a quorum loss comes first.
         if (loss == null && !PoisonEntryScreen.entries(pool).isEmpty()) {
             return rejectEntries(cluster, terminal, pool);

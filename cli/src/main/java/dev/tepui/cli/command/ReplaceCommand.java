@@ -36,7 +36,7 @@ final class ReplaceCommand extends ClusterCommand {
     @Override
     int run(Cluster cluster, Terminal terminal) {
         StoragePool pool = cluster.pool(name);
-        if (pool.getStatus() == null || pool.getStatus().getMembership() == null) {
+        if (pool.getStatus() == null || pool.getStatus().membership == null) {
             throw new CommandException("The pool has not started yet, or its operator cannot replace members.");
         }
         Replacements replacements = new Replacements(pool, pods);

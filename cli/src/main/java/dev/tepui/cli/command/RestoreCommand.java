@@ -112,11 +112,11 @@ final class RestoreCommand extends ClusterCommand {
 
     private void restoreInPlace(Cluster cluster, Terminal terminal, Table table, RestoreSource source)
             throws IOException {
-        if (table.getStatus() == null || table.getStatus().getTableID() == null) {
+        if (table.getStatus() == null || table.getStatus().tableID == null) {
             throw new CommandException("The table " + Names.of(table) + " does not exist in its pool yet. See why: "
                     + WaitOptions.kubectl("describe", table));
         }
-        RestoreInPlace request = new RestoreInPlace(source, table.getStatus().getTableID());
+        RestoreInPlace request = new RestoreInPlace(source, table.getStatus().tableID);
         if (dryRun) {
             JsonNode live = cluster.json("/apis/" + table.getApiVersion() + "/namespaces/" + cluster.namespace()
                             + "/tables/" + Names.of(table))
@@ -166,7 +166,7 @@ final class RestoreCommand extends ClusterCommand {
         if (end.state() != Progress.State.DONE) {
             throw new CommandException(end.sentence());
         }
-        String replaced = table.getStatus().getRestoreInPlace().replacedBackupARN();
+        String replaced = table.getStatus().restoreInPlace.replacedBackupARN();
         terminal.result(
                 table,
                 "The table " + Names.of(table) + " is restored. To undo that, restore it in place with "
@@ -176,8 +176,8 @@ final class RestoreCommand extends ClusterCommand {
     }
 
     private String warning(Cluster cluster, Table table) {
-        boolean global = table.getStatus().getReplicas() != null
-                && !table.getStatus().getReplicas().isEmpty();
+        boolean global = table.getStatus().replicas != null
+                && !table.getStatus().replicas.isEmpty();
         return "This replaces ALL items of the table " + cluster.namespace() + "/" + Names.of(table) + " at "
                 + cluster.server() + (global ? ", IN ALL ITS REGIONS," : "") + "\nwith those of " + sourceText()
                 + ", including the items that are written until the switch.\nStreams and sinks receive no records of"

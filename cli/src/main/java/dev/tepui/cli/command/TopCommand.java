@@ -46,9 +46,7 @@ final class TopCommand extends ClusterCommand {
     int run(Cluster cluster, Terminal terminal) throws IOException, InterruptedException {
         Table table = cluster.table(name);
 
-        ObjectNode request = JsonNodeFactory.instance
-                .objectNode()
-                .put("TableName", table.getSpec().getTableName());
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("TableName", table.getSpec().tableName);
         if (index != null) {
             request.put("IndexName", index);
         }

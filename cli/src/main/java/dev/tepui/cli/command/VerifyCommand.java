@@ -29,10 +29,10 @@ final class VerifyCommand extends ClusterCommand {
     @Override
     int run(Cluster cluster, Terminal terminal) {
         StoragePool pool = cluster.pool(name);
-        if (pool.getStatus() == null || pool.getStatus().getIntegrity() == null) {
+        if (pool.getStatus() == null || pool.getStatus().integrity == null) {
             throw new CommandException("The pool has not started yet, or its release cannot verify data.");
         }
-        PoolIntegrity.Request last = pool.getStatus().getIntegrity().request();
+        PoolIntegrity.Request last = pool.getStatus().integrity.request();
         String request = last == null || last.hasFinished() ? Instant.now().toString() : last.requestedAt();
         cluster.annotate(pool, Names.VERIFICATION_REQUESTED_AT, request);
         if (wait.isSkipped()) {

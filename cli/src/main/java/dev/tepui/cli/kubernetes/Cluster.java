@@ -151,7 +151,7 @@ public final class Cluster implements AutoCloseable {
             return table;
         }
         List<Table> named = list(Table.class).stream()
-                .filter(other -> name.equals(other.getSpec().getTableName()))
+                .filter(other -> name.equals(other.getSpec().tableName))
                 .toList();
         if (named.size() > 1) {
             throw new CommandException("Several Tables have the table name " + name + ". Specify one of: "

@@ -18,7 +18,7 @@ record MemberRoute(Cluster cluster, StoragePool pool) implements PoolRoute {
 
     @Override
     public String region() {
-        return pool.getSpec().getRegion();
+        return pool.getSpec().region;
     }
 
     @Override

@@ -24,8 +24,7 @@ public final class StatusCheck {
             cluster.annotate(pool, Names.RECONCILE_REQUESTED_AT, request);
             StoragePool current = cluster.await(
                     pool,
-                    state -> state.getStatus() != null
-                            && request.equals(state.getStatus().getLastHandledReconcileAt()),
+                    state -> state.getStatus() != null && request.equals(state.getStatus().lastHandledReconcileAt),
                     timeout,
                     "The operator has not updated the pool's status.");
             return new CheckedPool(current, CheckedPool.Result.CURRENT);

@@ -32,9 +32,9 @@ public final class Manifests {
     public static Backup backup(Table table, String name, Instant now) {
         String resourceName = name != null ? name : derivedName(table, SUFFIX.format(now));
         BackupSpec spec = new BackupSpec();
-        spec.setBackupName(resourceName);
-        spec.setTableName(table.getSpec().getTableName());
-        spec.setPoolRef(table.getSpec().getPoolRef());
+        spec.backupName = resourceName;
+        spec.tableName = table.getSpec().tableName;
+        spec.poolRef = table.getSpec().poolRef;
         Backup backup = new Backup();
         backup.setMetadata(metadata(table, resourceName));
         CreationRequest.mark(backup, now);
@@ -46,7 +46,7 @@ public final class Manifests {
     /** @param time null for the latest recovery point */
     public static RestoreSource pointInTime(Table table, Instant time) {
         return new RestoreSource(
-                null, null, null, null, table.getSpec().getTableName(), null, time == null ? null : time.toString());
+                null, null, null, null, table.getSpec().tableName, null, time == null ? null : time.toString());
     }
 
     /** @param backup the name of a Backup resource, or the ARN of a backup */
@@ -66,18 +66,18 @@ public final class Manifests {
         String resourceName = name != null ? name : derivedName(original, "-restored" + SUFFIX.format(now));
         TableSpec from = original.getSpec();
         TableSpec spec = new TableSpec();
-        spec.setTableName(resourceName);
-        spec.setPoolRef(from.getPoolRef());
-        spec.setAttributeDefinitions(from.getAttributeDefinitions());
-        spec.setKeySchema(from.getKeySchema());
-        spec.setLocalSecondaryIndexes(from.getLocalSecondaryIndexes());
-        spec.setGlobalSecondaryIndexes(from.getGlobalSecondaryIndexes());
-        spec.setVectorIndexes(from.getVectorIndexes());
-        spec.setBillingMode(from.getBillingMode());
-        spec.setProvisionedThroughput(from.getProvisionedThroughput());
-        spec.setOnDemandThroughput(from.getOnDemandThroughput());
-        spec.setAutoscaling(from.getAutoscaling());
-        spec.setRestoreFrom(source);
+        spec.tableName = resourceName;
+        spec.poolRef = from.poolRef;
+        spec.attributeDefinitions = from.attributeDefinitions;
+        spec.keySchema = from.keySchema;
+        spec.localSecondaryIndexes = from.localSecondaryIndexes;
+        spec.globalSecondaryIndexes = from.globalSecondaryIndexes;
+        spec.vectorIndexes = from.vectorIndexes;
+        spec.billingMode = from.billingMode;
+        spec.provisionedThroughput = from.provisionedThroughput;
+        spec.onDemandThroughput = from.onDemandThroughput;
+        spec.autoscaling = from.autoscaling;
+        spec.restoreFrom = source;
         Table table = new Table();
         table.setMetadata(metadata(original, resourceName));
         CreationRequest.mark(table, now);

@@ -28,9 +28,7 @@ public final class Names {
     /** The name of the pool that holds a table; {@code namespace/name} for a pool in another namespace. */
     public static String poolOf(Table table) {
         PoolReference pool = PoolReference.of(
-                table.getMetadata().getNamespace(),
-                table.getMetadata().getAnnotations(),
-                table.getSpec().getPoolRef());
+                table.getMetadata().getNamespace(), table.getMetadata().getAnnotations(), table.getSpec().poolRef);
         return pool.namespace().equals(table.getMetadata().getNamespace())
                 ? pool.name()
                 : pool.namespace() + "/" + pool.name();

@@ -61,14 +61,13 @@ public final class MigrationManifest {
         // The model ignores the members that only describe a state, such as IndexStatus.
         TableSpec spec =
                 JSON.convertValue(CreateTableShape.rename(members, CreateTableShape::fieldOf), TableSpec.class);
-        spec.setBillingMode(provisioned ? BillingMode.PROVISIONED : BillingMode.PAY_PER_REQUEST);
-        spec.setDeletionProtectionEnabled(Boolean.TRUE.equals(table.deletionProtectionEnabled()) ? true : null);
-        spec.setTimeToLive(observed.timeToLive());
-        spec.setContinuousBackups(observed.continuousBackups());
-        spec.setTags(observed.tags());
+        spec.billingMode = provisioned ? BillingMode.PROVISIONED : BillingMode.PAY_PER_REQUEST;
+        spec.deletionProtectionEnabled = Boolean.TRUE.equals(table.deletionProtectionEnabled()) ? true : null;
+        spec.timeToLive = observed.timeToLive();
+        spec.continuousBackups = observed.continuousBackups();
+        spec.tags = observed.tags();
         long readUnits = readUnitsOrNull != null ? readUnitsOrNull : readUnits(table);
-        spec.setMigration(
-                new Migration(source, new MigrationCopy(readUnits, null, null), null, null, Migration.SOURCE));
+        spec.migration = new Migration(source, new MigrationCopy(readUnits, null, null), null, null, Migration.SOURCE);
         return spec;
     }
 

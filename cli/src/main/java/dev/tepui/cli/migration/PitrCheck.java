@@ -14,7 +14,7 @@ public final class PitrCheck {
         if (poolOrNull == null) {
             return ofUnreadablePool(name, "It does not exist yet. For a shared pool, specify --pool NAMESPACE/NAME.");
         }
-        if (poolOrNull.getSpec() == null || poolOrNull.getSpec().getObjectStore() == null) {
+        if (poolOrNull.getSpec() == null || poolOrNull.getSpec().objectStore == null) {
             return warning("The pool " + name + " has no object store, which spec.continuousBackups needs. Set its"
                     + " spec.objectStore.");
         }

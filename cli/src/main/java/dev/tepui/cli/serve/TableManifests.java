@@ -192,11 +192,11 @@ final class TableManifests {
 
     private void declare(String source, TableSpec spec, List<String> items) {
         DeclaredTable other = tables.put(
-                spec.getTableName(),
-                new DeclaredTable(source, declaration(source, spec), kmsKey(spec.getSseSpecification()), items));
+                spec.tableName,
+                new DeclaredTable(source, declaration(source, spec), kmsKey(spec.sseSpecification), items));
         if (other != null) {
             throw new RejectedException(
-                    source, "the table " + spec.getTableName() + " is already declared in " + other.source());
+                    source, "the table " + spec.tableName + " is already declared in " + other.source());
         }
     }
 
@@ -212,20 +212,20 @@ final class TableManifests {
         if (effective.definition().remove("Replicas") != null) {
             notices.accept(source + ": tableReplicas: ignored, because the server has only one region.");
         }
-        if (kmsKey(spec.getSseSpecification()) != null) {
+        if (kmsKey(spec.sseSpecification) != null) {
             notices.accept(source + ": sseSpecification: the server encrypts nothing.");
         }
         if (effective.hasPolicy()) {
             notices.accept(source + ": resourcePolicy: the server enforces no policy.");
         }
-        if (spec.getRestoreFrom() != null || spec.getRestoreInPlace() != null) {
+        if (spec.restoreFrom != null || spec.restoreInPlace != null) {
             notices.accept(source + ": restoreFrom and restoreInPlace are ignored; no items are restored.");
         }
         // A production manifest names production endpoints, which must not receive test data.
         if (effective.streamSinks().filter(sinks -> !sinks.isEmpty()).isPresent()) {
             notices.accept(source + ": streamSinks: ignored; the server sends no changes to other services.");
         }
-        if (spec.getMigration() != null) {
+        if (spec.migration != null) {
             notices.accept(source + ": migration: ignored; the server copies no items, and the table accepts writes.");
         }
         ObjectNode body = effective.definition().objectNode().put("resource", OWNER);

@@ -3,7 +3,6 @@ package dev.tepui.cli.view;
 import dev.tepui.cli.manifest.Names;
 import dev.tepui.crd.v1alpha1.PoolPoisonEntry;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +46,7 @@ public final class PoisonEntryScreen {
 
     public static List<PoolPoisonEntry> entries(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getPoisonEntries)
+                .map(status -> status.poisonEntries)
                 .orElse(List.of());
     }
 

@@ -82,34 +82,33 @@ final class PoolProblems {
         StoragePool pool = observed.pool();
         StoragePoolStatus status = Objects.requireNonNullElseGet(pool.getStatus(), StoragePoolStatus::new);
         String resource = "storagepool/" + Names.of(pool);
-        List<Problem> problems = new ArrayList<>(ofConditions(resource, status.getConditions()));
+        List<Problem> problems = new ArrayList<>(ofConditions(resource, status.conditions));
         if (observed.isStale()) {
             problems.addFirst(
                     new Problem(resource, "StatusStale", observed.checked().doubt(), CheckedPool.RUNBOOK));
-        } else if (!Objects.equals(
-                status.getObservedGeneration(), pool.getMetadata().getGeneration())) {
+        } else if (!Objects.equals(status.observedGeneration, pool.getMetadata().getGeneration())) {
             problems.add(new Problem(
                     resource,
                     "StatusStale",
                     "The operator has not reconciled the current spec. If this persists, check that it runs.",
                     "docs/failures.md#first-steps"));
         }
-        if (!members.isEmpty() && status.getMembers() != null && members.size() < status.getMembers()) {
+        if (!members.isEmpty() && status.members != null && members.size() < status.members) {
             problems.add(alert(
                     resource,
                     "TepuiMemberGone",
-                    "Only " + members.size() + " of " + status.getMembers() + " members have a pod."));
+                    "Only " + members.size() + " of " + status.members + " members have a pod."));
         }
         PoolView.certificateExpiry(observed)
                 .filter(expiry -> expiry.isBefore(observed.now().plus(CERTIFICATE_WARNING)))
                 .ifPresent(expiry -> problems.add(
                         alert(resource, "TepuiCertificateEnds", "A certificate is valid only until " + expiry + ".")));
         members.forEach(member -> addProblemsOf(member, observed.metrics().get(member.name()), problems));
-        boolean poolReady = new Conditions(status.getConditions()).isTrue(ConditionType.READY);
+        boolean poolReady = new Conditions(status.conditions).isTrue(ConditionType.READY);
         // Every table would repeat the failure of its pool.
         for (Table table : poolReady ? observed.tables() : List.<Table>of()) {
             if (table.getStatus() != null) {
-                List<Condition> own = new Conditions(table.getStatus().getConditions())
+                List<Condition> own = new Conditions(table.getStatus().conditions)
                         .all().stream()
                                 .filter(condition ->
                                         !ConditionType.HIGHLY_AVAILABLE.value().equals(condition.getType()))

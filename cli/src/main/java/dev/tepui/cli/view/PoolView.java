@@ -122,13 +122,12 @@ public record PoolView(
                 observed.pool().getMetadata().getNamespace(),
                 Names.of(observed.pool()),
                 summary(status, observed),
-                observed.isStale() ? List.of() : Objects.requireNonNullElse(status.getZones(), List.of()),
-                Objects.requireNonNullElse(status.getRegions(), List.of()),
+                observed.isStale() ? List.of() : Objects.requireNonNullElse(status.zones, List.of()),
+                Objects.requireNonNullElse(status.regions, List.of()),
                 members,
                 observed.tables().stream().map(PoolView::row).toList(),
                 observed.tables().stream()
-                        .filter(table ->
-                                table.getStatus() != null && table.getStatus().getMigration() != null)
+                        .filter(table -> table.getStatus() != null && table.getStatus().migration != null)
                         .map(PoolView::migration)
                         .toList(),
                 PoolProblems.of(observed, members),
@@ -136,22 +135,20 @@ public record PoolView(
     }
 
     private static Summary summary(StoragePoolStatus status, ObservedPool observed) {
-        Conditions conditions = new Conditions(status.getConditions());
+        Conditions conditions = new Conditions(status.conditions);
         return new Summary(
                 observed.isStale() ? "Unknown" : state(conditions),
                 conditions
                         .find(ConditionType.RECONCILING)
                         .map(Condition::getMessage)
                         .orElse(null),
-                status.getEndpoint(),
-                status.getVersion() == null ? null : status.getVersion().current(),
-                status.getReplicationGroups(),
-                observed.isStale() ? null : status.getGroupsWithLeader(),
-                observed.isStale() || status.getArchive() == null
-                        ? null
-                        : status.getArchive().rpoSeconds(),
+                status.endpoint,
+                status.version == null ? null : status.version.current(),
+                status.replicationGroups,
+                observed.isStale() ? null : status.groupsWithLeader,
+                observed.isStale() || status.archive == null ? null : status.archive.rpoSeconds(),
                 certificateExpiry(observed).map(Instant::toString).orElse(null),
-                status.getIntegrity() == null ? null : status.getIntegrity().verifiedAt(),
+                status.integrity == null ? null : status.integrity.verifiedAt(),
                 VerificationScreen.requestOf(observed.pool())
                         .filter(pass -> !pass.hasFinished())
                         .map(PoolIntegrity.Request::progressPercent)
@@ -230,22 +227,20 @@ public record PoolView(
 
     private static TableRow row(Table table) {
         TableStatus status = Objects.requireNonNullElseGet(table.getStatus(), TableStatus::new);
-        ContinuousBackupsStatus window = status.getContinuousBackups();
+        ContinuousBackupsStatus window = status.continuousBackups;
         return new TableRow(
                 Names.of(table),
-                state(new Conditions(status.getConditions())),
-                status.getItemCount(),
-                status.getTableSizeBytes(),
+                state(new Conditions(status.conditions)),
+                status.itemCount,
+                status.tableSizeBytes,
                 window == null ? null : window.earliestRestorableDateTime(),
                 window == null ? null : window.latestRestorableDateTime());
     }
 
     private static MigrationRow migration(Table table) {
-        Migration wanted = table.getSpec().getMigration();
+        Migration wanted = table.getSpec().migration;
         return new MigrationRow(
-                Names.of(table),
-                wanted == null ? null : wanted.source().tableName(),
-                table.getStatus().getMigration());
+                Names.of(table), wanted == null ? null : wanted.source().tableName(), table.getStatus().migration);
     }
 
     private static String state(Conditions conditions) {

@@ -41,8 +41,7 @@ public record Progress(State state, Integer percent, String message) {
     }
 
     public static Progress ofBackup(Backup backup) {
-        Conditions conditions = new Conditions(
-                backup.getStatus() == null ? null : backup.getStatus().getConditions());
+        Conditions conditions = new Conditions(backup.getStatus() == null ? null : backup.getStatus().conditions);
         if (conditions.isTrue(READY)) {
             return new Progress(State.DONE, ALL, conditions.message(READY));
         }
@@ -54,9 +53,9 @@ public record Progress(State state, Integer percent, String message) {
     /** The restore into a new table. */
     public static Progress ofRestore(Table table) {
         TableStatus status = Objects.requireNonNullElseGet(table.getStatus(), TableStatus::new);
-        Conditions conditions = new Conditions(status.getConditions());
+        Conditions conditions = new Conditions(status.conditions);
         if (conditions.isTrue(READY)) {
-            return status.getRestoredFrom() != null
+            return status.restoredFrom != null
                     ? new Progress(State.DONE, ALL, conditions.message(READY))
                     : new Progress(
                             State.FAILED,
@@ -68,9 +67,7 @@ public record Progress(State state, Integer percent, String message) {
             return new Progress(State.REJECTED, null, conditions.message(conditions.isTrue(STALLED) ? STALLED : READY));
         }
         return running(
-                status.getRestoreSummary() == null
-                        ? null
-                        : status.getRestoreSummary().progressPercent(),
+                status.restoreSummary == null ? null : status.restoreSummary.progressPercent(),
                 conditions.message(READY));
     }
 
@@ -79,7 +76,7 @@ public record Progress(State state, Integer percent, String message) {
         if (table.getMetadata().getGeneration() < generation) {
             return running(null, WAITING_FOR_OPERATOR);
         }
-        if (!request.equals(table.getSpec().getRestoreInPlace())) {
+        if (!request.equals(table.getSpec().restoreInPlace)) {
             return new Progress(
                     State.FAILED,
                     null,
@@ -87,15 +84,15 @@ public record Progress(State state, Integer percent, String message) {
                             + " cancels the restore unless it has already switched; check status.restoreInPlace.");
         }
         TableStatus status = table.getStatus();
-        Conditions conditions = new Conditions(status.getConditions());
+        Conditions conditions = new Conditions(status.conditions);
         if (conditions.isTrue(PAUSED)) {
             return new Progress(State.REJECTED, null, conditions.message(PAUSED));
         }
-        if (status.getObservedGeneration() < generation) {
+        if (status.observedGeneration < generation) {
             return running(null, WAITING_FOR_OPERATOR);
         }
         // While the pool is unreachable, the operator keeps the condition of an earlier request.
-        RestoreInPlaceStatus restore = status.getRestoreInPlace();
+        RestoreInPlaceStatus restore = status.restoreInPlace;
         boolean begun = restore != null && request.tableID().equals(restore.tableID());
         if (conditions.isTrue(RESTORED_IN_PLACE)) {
             // The backup of the replaced items appears a few seconds after the switch.
@@ -119,16 +116,15 @@ public record Progress(State state, Integer percent, String message) {
 
     /** Whether a restore in place has been requested and can still take effect. */
     public static boolean hasPendingRestoreInPlace(Table table) {
-        RestoreInPlace request = table.getSpec().getRestoreInPlace();
-        return request != null && request.tableID().equals(table.getStatus().getTableID());
+        RestoreInPlace request = table.getSpec().restoreInPlace;
+        return request != null && request.tableID().equals(table.getStatus().tableID);
     }
 
     /** @param confirmed the pool as the user saw it when confirming the forced recovery */
     public static Progress ofRecovery(StoragePool pool, StoragePool confirmed) {
         StoragePoolStatus status = pool.getStatus();
-        Conditions conditions = new Conditions(status.getConditions());
-        boolean forced =
-                !Objects.equals(status.getRecoveryEpoch(), confirmed.getStatus().getRecoveryEpoch());
+        Conditions conditions = new Conditions(status.conditions);
+        boolean forced = !Objects.equals(status.recoveryEpoch, confirmed.getStatus().recoveryEpoch);
         if (conditions.isTrue(READY) && !conditions.isTrue(QUORUM_LOST)) {
             return forced
                     ? new Progress(State.DONE, ALL, conditions.message(READY))
@@ -136,12 +132,8 @@ public record Progress(State state, Integer percent, String message) {
         }
         boolean changed = conditions.hasReason(
                         QUORUM_LOST, ConditionReason.CONFIRMATION_REQUIRED, ConditionReason.RECOVERY_IMPOSSIBLE)
-                && status.getQuorumLoss() != null
-                && !confirmed
-                        .getStatus()
-                        .getQuorumLoss()
-                        .token()
-                        .equals(status.getQuorumLoss().token());
+                && status.quorumLoss != null
+                && !confirmed.getStatus().quorumLoss.token().equals(status.quorumLoss.token());
         if (changed) {
             return forced
                     ? new Progress(State.FAILED, null, "Quorum was lost again. Run the command again to assess it.")
@@ -159,7 +151,7 @@ public record Progress(State state, Integer percent, String message) {
 
     /** @param tokens those of the poison entries whose rejection the user has confirmed */
     public static Progress ofRejection(StoragePool pool, List<String> tokens) {
-        Conditions conditions = new Conditions(pool.getStatus().getConditions());
+        Conditions conditions = new Conditions(pool.getStatus().conditions);
         List<PoolPoisonEntry> entries = PoisonEntryScreen.entries(pool);
         if (entries.stream().anyMatch(entry -> tokens.contains(entry.token()))) {
             return running(

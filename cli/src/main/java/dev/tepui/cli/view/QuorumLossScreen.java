@@ -29,7 +29,7 @@ public final class QuorumLossScreen {
 
     /** @param pool a pool with {@code status.quorumLoss} */
     public static String of(StoragePool pool, String server) {
-        PoolQuorumLoss loss = pool.getStatus().getQuorumLoss();
+        PoolQuorumLoss loss = pool.getStatus().quorumLoss;
         TextTable members = new TextTable().row("LOST MEMBER", "PVC", "STATE", "MEANING");
         lostMembers(loss).forEach(lost -> members.row(lost.member(), lost.claim(), lost.state(), meaning(lost)));
         TextTable groups = new TextTable().row("GROUP WITHOUT QUORUM", "SURVIVOR", "COMPLETE UNTIL");
@@ -111,6 +111,6 @@ public final class QuorumLossScreen {
     }
 
     private static Conditions conditions(StoragePool pool) {
-        return new Conditions(pool.getStatus() == null ? null : pool.getStatus().getConditions());
+        return new Conditions(pool.getStatus() == null ? null : pool.getStatus().conditions);
     }
 }

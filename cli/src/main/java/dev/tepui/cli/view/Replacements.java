@@ -29,8 +29,8 @@ public record Replacements(StoragePool before, List<String> pods) {
 
     /** Returns the annotation with an unfinished entry for each member. Throws if a pod is no member. */
     public String requested(Instant now) {
-        List<String> members = before.getStatus().getMembership().zones().stream()
-                .flatMap(zone -> IntStream.range(0, before.getStatus().getCells())
+        List<String> members = before.getStatus().membership.zones().stream()
+                .flatMap(zone -> IntStream.range(0, before.getStatus().cells)
                         .mapToObj(cell -> Names.of(before) + "-" + zone.name() + "-" + cell))
                 .toList();
         List<String> entries = new ArrayList<>(entries(before));
@@ -50,7 +50,7 @@ public record Replacements(StoragePool before, List<String> pods) {
     /** @param annotation the result of {@link #requested} */
     public Progress progress(String annotation, StoragePool pool) {
         List<String> own = entries(annotation).stream().filter(this::isOwn).toList();
-        Conditions conditions = new Conditions(pool.getStatus().getConditions());
+        Conditions conditions = new Conditions(pool.getStatus().conditions);
         if (own.stream().allMatch(entry -> isFinished(entry, pool))) {
             return new Progress(Progress.State.DONE, null, conditions.message(ConditionType.READY));
         }
@@ -62,7 +62,7 @@ public record Replacements(StoragePool before, List<String> pods) {
         if (conditions.isTrue(ConditionType.PAUSED)) {
             return new Progress(Progress.State.REJECTED, null, conditions.message(ConditionType.PAUSED));
         }
-        PoolMembership state = pool.getStatus().getMembership();
+        PoolMembership state = pool.getStatus().membership;
         boolean isAccepted =
                 state.requests().stream().map(Request::entry).toList().containsAll(own);
         return Progress.running(
@@ -77,7 +77,7 @@ public record Replacements(StoragePool before, List<String> pods) {
     }
 
     private static boolean isFinished(String entry, StoragePool pool) {
-        return pool.getStatus().getMembership().requests().stream()
+        return pool.getStatus().membership.requests().stream()
                 .anyMatch(request -> request.finished() && request.entry().equals(entry));
     }
 

@@ -6,7 +6,6 @@ import static dev.tepui.crd.v1alpha1.condition.ConditionType.PAUSED;
 import dev.tepui.crd.v1alpha1.PoolDamage;
 import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +22,7 @@ public record VerificationScreen(StoragePool before, String request) {
 
     /** It is done when the pass and its repairs have finished, and fails if the pool cannot repair the damage. */
     public Progress progress(StoragePool pool) {
-        Conditions conditions = new Conditions(pool.getStatus().getConditions());
+        Conditions conditions = new Conditions(pool.getStatus().conditions);
         Optional<PoolIntegrity.Request> accepted = accepted(pool);
         if (accepted.isEmpty() || conditions.isTrue(PAUSED)) {
             return Progress.running(
@@ -48,7 +47,7 @@ public record VerificationScreen(StoragePool before, String request) {
     /** Lists the damage that the pool has had since the pass started. Call it when the progress has ended. */
     public String result(StoragePool pool) {
         Instant start = Instant.parse(accepted(pool).orElseThrow().startedAt());
-        List<PoolDamage> found = pool.getStatus().getIntegrity().damage().stream()
+        List<PoolDamage> found = pool.getStatus().integrity.damage().stream()
                 .filter(damage -> damage.repairedAt() == null
                         || !Instant.parse(damage.repairedAt()).isBefore(start))
                 .toList();
@@ -80,7 +79,7 @@ public record VerificationScreen(StoragePool before, String request) {
 
     static Optional<PoolIntegrity.Request> requestOf(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getIntegrity)
+                .map(status -> status.integrity)
                 .map(PoolIntegrity::request);
     }
 }

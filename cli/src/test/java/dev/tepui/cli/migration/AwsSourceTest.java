@@ -46,10 +46,10 @@ class AwsSourceTest {
 
         TableSpec spec = MigrationManifest.spec(observed, SOURCE, null);
 
-        assertThat(spec.getBillingMode()).isEqualTo(BillingMode.PAY_PER_REQUEST);
-        assertThat(spec.getProvisionedThroughput()).isNull();
-        assertThat(spec.getOnDemandThroughput()).isNull();
-        assertThat(spec.getTableReplicas()).isNull();
+        assertThat(spec.billingMode).isEqualTo(BillingMode.PAY_PER_REQUEST);
+        assertThat(spec.provisionedThroughput).isNull();
+        assertThat(spec.onDemandThroughput).isNull();
+        assertThat(spec.tableReplicas).isNull();
         assertThat(SourceChecks.of(observed, "")).extracting(Check::subject).contains("Global table");
     }
 

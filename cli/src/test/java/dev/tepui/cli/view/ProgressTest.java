@@ -23,17 +23,17 @@ class ProgressTest {
 
     @Test
     void shouldNotTakeAnEarlierRestoreInPlaceForTheRequestedOne() {
-        table.getSpec().setRestoreInPlace(REQUEST);
+        table.getSpec().restoreInPlace = REQUEST;
 
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.RUNNING);
     }
 
     @Test
     void shouldShowTheProgressOfARestoreInPlace() {
-        table.getSpec().setRestoreInPlace(REQUEST);
-        table.getStatus().setRestoreInPlace(new RestoreInPlaceStatus(null, 40, null, null, "current-id"));
-        table.getStatus()
-                .setConditions(List.of(new Condition(null, "Loading.", 4L, "Restoring", "False", "RestoredInPlace")));
+        table.getSpec().restoreInPlace = REQUEST;
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 40, null, null, "current-id");
+        table.getStatus().conditions =
+                List.of(new Condition(null, "Loading.", 4L, "Restoring", "False", "RestoredInPlace"));
 
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).line())
                 .isEqualTo("[########------------] 40% Loading.");
@@ -41,21 +41,20 @@ class ProgressTest {
 
     @Test
     void shouldWaitForTheBackupThatUndoesARestoreInPlace() {
-        table.getSpec().setRestoreInPlace(REQUEST);
-        table.getStatus().setRestoreInPlace(new RestoreInPlaceStatus(null, 100, null, null, "current-id"));
-        table.getStatus()
-                .setConditions(List.of(
-                        new Condition(null, "Serving.", 4L, "Restored", "True", "RestoredInPlace"),
-                        new Condition(null, "Writing the backup.", 4L, "Restoring", "True", "Reconciling")));
+        table.getSpec().restoreInPlace = REQUEST;
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, null, null, "current-id");
+        table.getStatus().conditions = List.of(
+                new Condition(null, "Serving.", 4L, "Restored", "True", "RestoredInPlace"),
+                new Condition(null, "Writing the backup.", 4L, "Restoring", "True", "Reconciling"));
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.RUNNING);
 
-        table.getStatus().setRestoreInPlace(new RestoreInPlaceStatus(null, 100, "arn", null, "current-id"));
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, "arn", null, "current-id");
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.DONE);
     }
 
     @Test
     void shouldFailIfGitOpsRemovesTheRequest() {
-        table.getSpec().setRestoreInPlace(null);
+        table.getSpec().restoreInPlace = null;
 
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 3).state()).isEqualTo(State.FAILED);
     }
@@ -70,7 +69,7 @@ class ProgressTest {
         assertThat(Progress.ofRecovery(lost, lost).state()).isEqualTo(State.RUNNING);
         assertThat(Progress.ofRecovery(serving, lost).state()).isEqualTo(State.REJECTED);
 
-        serving.getStatus().setRecoveryEpoch(1L);
+        serving.getStatus().recoveryEpoch = 1L;
 
         assertThat(Progress.ofRecovery(serving, lost).state()).isEqualTo(State.DONE);
     }
@@ -78,7 +77,7 @@ class ProgressTest {
     @Test
     void shouldStopWaitingIfTheLossChanges() {
         StoragePool changed = Golden.read("in-pool-without-quorum.yaml", StoragePool.class);
-        changed.getStatus().setQuorumLoss(new PoolQuorumLoss("1-other", null, List.of(), List.of()));
+        changed.getStatus().quorumLoss = new PoolQuorumLoss("1-other", null, List.of(), List.of());
 
         assertThat(Progress.ofRecovery(changed, lost).state()).isEqualTo(State.REJECTED);
     }

@@ -67,11 +67,10 @@ class ScreensTest {
     @Test
     void shouldFindProblemsThatTheConditionsOfThePoolLack() throws IOException {
         pool.getMetadata().setGeneration(3L);
-        table.getStatus()
-                .setConditions(List.of(
-                        new Condition(null, "Serves.", 4L, "Active", "True", "Ready"),
-                        new Condition(null, "At 40%.", 4L, "Backfilling", "False", "IndexesActive"),
-                        new Condition(null, "Status 500.", 4L, "SinkFailing", "False", "StreamSinksDelivering")));
+        table.getStatus().conditions = List.of(
+                new Condition(null, "Serves.", 4L, "Active", "True", "Ready"),
+                new Condition(null, "At 40%.", 4L, "Backfilling", "False", "IndexesActive"),
+                new Condition(null, "Status 500.", 4L, "SinkFailing", "False", "StreamSinksDelivering"));
         String trouble = """
                 tepui_ready 0.0
                 tepui_damage_unrepaired{state="Waiting",} 1.0
@@ -121,12 +120,11 @@ class ScreensTest {
     })
     void shouldReportOnlyFailingWorkAsAProblem(String type, String status, String reason, int problems) {
         Table carts = migrating("carts", "Copying");
-        carts.getStatus()
-                .setConditions(List.of(new ConditionBuilder()
-                        .withType(type)
-                        .withStatus(status)
-                        .withReason(reason)
-                        .build()));
+        carts.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .build());
 
         PoolView view = PoolView.of(new ObservedPool(current(), List.of(), Map.of(), List.of(carts), List.of(), NOW));
 

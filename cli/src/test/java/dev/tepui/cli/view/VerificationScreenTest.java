@@ -47,10 +47,10 @@ class VerificationScreenTest {
 
     private static StoragePool pool(String request, int percent, String reasonOrNull, PoolDamage... damage) {
         StoragePoolStatus status = new StoragePoolStatus();
-        status.setIntegrity(new PoolIntegrity(
-                null, null, null, List.of(damage), null, new PoolIntegrity.Request(request, START, percent, null)));
+        status.integrity = new PoolIntegrity(
+                null, null, null, List.of(damage), null, new PoolIntegrity.Request(request, START, percent, null));
         if (reasonOrNull != null) {
-            status.setConditions(List.of(new Condition(null, "Damaged.", 1L, reasonOrNull, "True", "DataDamaged")));
+            status.conditions = List.of(new Condition(null, "Damaged.", 1L, reasonOrNull, "True", "DataDamaged"));
         }
         StoragePool pool = new StoragePool();
         pool.setStatus(status);

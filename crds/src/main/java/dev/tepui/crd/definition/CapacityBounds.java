@@ -25,7 +25,7 @@ public final class CapacityBounds {
     private CapacityBounds() {}
 
     static Autoscaling of(TableSpec spec) {
-        Autoscaling bounds = Objects.requireNonNullElse(spec.getAutoscaling(), NONE);
+        Autoscaling bounds = Objects.requireNonNullElse(spec.autoscaling, NONE);
         List<IndexAutoscaling> indexes = Optional.ofNullable(bounds.indexes()).stream()
                 .flatMap(List::stream)
                 .filter(index -> index.read() != null || index.write() != null)

@@ -30,7 +30,7 @@ public final class SinkDefinitions {
 
     /** The sinks sorted by name; empty if the spec does not specify the list. */
     public static Optional<ArrayNode> of(TableSpec spec) {
-        return Optional.ofNullable(spec.getStreamSinks())
+        return Optional.ofNullable(spec.streamSinks)
                 .map(sinks -> array(sinks.stream().map(SinkDefinitions::complete)));
     }
 

@@ -45,11 +45,11 @@ public final class SpecInsights {
     static List<String> declare(TableSpec spec, ObjectNode definition) {
         ArrayNode settings = definition.arrayNode();
         List<String> unused = new ArrayList<>();
-        if (!add(settings, null, spec.getContributorInsights(), spec.getContributorInsightsMode())) {
+        if (!add(settings, null, spec.contributorInsights, spec.contributorInsightsMode)) {
             unused.add(MODE_FIELD);
         }
         for (GlobalSecondaryIndex index :
-                Objects.requireNonNullElse(spec.getGlobalSecondaryIndexes(), List.<GlobalSecondaryIndex>of())) {
+                Objects.requireNonNullElse(spec.globalSecondaryIndexes, List.<GlobalSecondaryIndex>of())) {
             if (!add(settings, index.indexName(), index.contributorInsights(), index.contributorInsightsMode())) {
                 unused.add("globalSecondaryIndexes[" + index.indexName() + "]." + MODE_FIELD);
             }

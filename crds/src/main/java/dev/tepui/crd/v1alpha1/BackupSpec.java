@@ -15,39 +15,15 @@ public final class BackupSpec {
     @JsonPropertyDescription("The name of the backup in the DynamoDB API: 3 to 255 letters, digits, underscores,"
             + " hyphens and dots. It does not have to be unique. Immutable.")
     @Size(max = 255)
-    private String backupName;
+    public String backupName;
 
     @JsonPropertyDescription(
             "The StoragePool that holds the table. Defaults to the pool `default` in the same namespace. Immutable.")
-    private PoolReference poolRef;
+    public PoolReference poolRef;
 
     @Required
     @JsonPropertyDescription(
             "The name of the table to back up, as in the DynamoDB API (`spec.tableName` of its Table). Immutable.")
     @Size(max = 255)
-    private String tableName;
-
-    public String getBackupName() {
-        return backupName;
-    }
-
-    public void setBackupName(String backupName) {
-        this.backupName = backupName;
-    }
-
-    public PoolReference getPoolRef() {
-        return poolRef;
-    }
-
-    public void setPoolRef(PoolReference poolRef) {
-        this.poolRef = poolRef;
-    }
-
-    public String getTableName() {
-        return tableName;
-    }
-
-    public void setTableName(String tableName) {
-        this.tableName = tableName;
-    }
+    public String tableName;
 }

@@ -15,7 +15,7 @@ public final class GlobalTableSpec {
     @Required
     @JsonPropertyDescription("The `spec.tableName` of a Table in the same namespace. Immutable.")
     @Size(max = 255)
-    private String globalTableName;
+    public String globalTableName;
 
     @Required
     @JsonPropertyDescription("The regions that have a replica of the table. They apply as if the Table listed them"
@@ -23,21 +23,5 @@ public final class GlobalTableSpec {
             + " condition `Stalled` reports the conflict. This field is unrelated to the replication groups"
             + " of a pool.")
     @Size(max = 50)
-    private List<GlobalTableReplica> replicationGroup;
-
-    public String getGlobalTableName() {
-        return globalTableName;
-    }
-
-    public void setGlobalTableName(String globalTableName) {
-        this.globalTableName = globalTableName;
-    }
-
-    public List<GlobalTableReplica> getReplicationGroup() {
-        return replicationGroup;
-    }
-
-    public void setReplicationGroup(List<GlobalTableReplica> replicationGroup) {
-        this.replicationGroup = replicationGroup;
-    }
+    public List<GlobalTableReplica> replicationGroup;
 }

@@ -10,35 +10,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 public final class GlobalTableStatus extends ResourceStatus {
 
     @JsonPropertyDescription("The identity of the global table, in the format of AWS Controllers for Kubernetes (ACK).")
-    private AckResourceMetadata ackResourceMetadata;
+    public AckResourceMetadata ackResourceMetadata;
 
     @JsonPropertyDescription("The time at which this resource was created, in RFC 3339 format.")
-    private String creationDateTime;
+    public String creationDateTime;
 
     @JsonPropertyDescription("The state of the global table: `CREATING`, `ACTIVE` or `UPDATING`.")
-    private String globalTableStatus;
-
-    public AckResourceMetadata getAckResourceMetadata() {
-        return ackResourceMetadata;
-    }
-
-    public void setAckResourceMetadata(AckResourceMetadata ackResourceMetadata) {
-        this.ackResourceMetadata = ackResourceMetadata;
-    }
-
-    public String getCreationDateTime() {
-        return creationDateTime;
-    }
-
-    public void setCreationDateTime(String creationDateTime) {
-        this.creationDateTime = creationDateTime;
-    }
-
-    public String getGlobalTableStatus() {
-        return globalTableStatus;
-    }
-
-    public void setGlobalTableStatus(String globalTableStatus) {
-        this.globalTableStatus = globalTableStatus;
-    }
+    public String globalTableStatus;
 }

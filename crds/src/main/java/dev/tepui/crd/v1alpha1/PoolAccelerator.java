@@ -24,7 +24,6 @@ public record PoolAccelerator(
 
     /** Whether a pool should serve DAX clients. */
     public static boolean isWanted(StoragePool pool) {
-        return pool.getSpec().getAccelerator() != null
-                && pool.getSpec().getAccelerator().enabled();
+        return pool.getSpec().accelerator != null && pool.getSpec().accelerator.enabled();
     }
 }

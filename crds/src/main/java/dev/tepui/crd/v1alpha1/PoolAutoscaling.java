@@ -31,7 +31,7 @@ public record PoolAutoscaling(
         Integer zones) {
 
     public static boolean isSelfManaged(StoragePool pool) {
-        PoolAutoscaling autoscaling = pool.getSpec().getAutoscaling();
+        PoolAutoscaling autoscaling = pool.getSpec().autoscaling;
         return autoscaling != null && Boolean.TRUE.equals(autoscaling.selfManaged());
     }
 }

@@ -20,7 +20,7 @@ public record PoolNetworkPolicy(
 
     /** Whether a pool should have its NetworkPolicy. */
     public static boolean isEnabled(StoragePool pool) {
-        return pool.getSpec().getNetworkPolicy() == null
-                || pool.getSpec().getNetworkPolicy().enabled();
+        return pool.getSpec().networkPolicy == null
+                || pool.getSpec().networkPolicy.enabled();
     }
 }

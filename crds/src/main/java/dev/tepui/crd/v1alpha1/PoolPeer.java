@@ -27,13 +27,13 @@ public record PoolPeer(
 
     /** Whether a pool's spec lists any peers. */
     public static boolean areWanted(StoragePool pool) {
-        return pool.getSpec().getPeers() != null && !pool.getSpec().getPeers().isEmpty();
+        return pool.getSpec().peers != null && !pool.getSpec().peers.isEmpty();
     }
 
     /** Returns the peers in other regions, in the order of the spec. */
     public static List<PoolPeer> others(StoragePool pool) {
-        return Optional.ofNullable(pool.getSpec().getPeers()).orElse(List.of()).stream()
-                .filter(peer -> !peer.region().equals(pool.getSpec().getRegion()))
+        return Optional.ofNullable(pool.getSpec().peers).orElse(List.of()).stream()
+                .filter(peer -> !peer.region().equals(pool.getSpec().region))
                 .toList();
     }
 }

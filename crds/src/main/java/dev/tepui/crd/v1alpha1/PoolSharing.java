@@ -42,8 +42,8 @@ public record PoolSharing(
             @Min(1) @JsonPropertyDescription("The maximum number of tables.")
             Long tables,
 
-            @JsonPropertyDescription("The size of all items and index entries from which writes that add data are"
-                    + " rejected, such as `10Gi`.")
+            @JsonPropertyDescription("The size of all items, index entries and retained changes from which writes"
+                    + " that add data are rejected, such as `10Gi`.")
             Quantity storage,
 
             @Min(1) @JsonPropertyDescription("The maximum read capacity units per second.")

@@ -43,7 +43,7 @@ public record PoolTls(
 
     /** The settings of a pool, also if its spec has none. */
     public static PoolTls of(StoragePool pool) {
-        return Objects.requireNonNullElse(pool.getSpec().getTls(), new PoolTls(null, null, null, null));
+        return Objects.requireNonNullElse(pool.getSpec().tls, new PoolTls(null, null, null, null));
     }
 
     /** Whether TLS is enabled for a pool. */

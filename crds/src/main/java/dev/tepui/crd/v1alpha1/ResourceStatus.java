@@ -10,15 +10,15 @@ import java.util.Optional;
 /** The status fields that all kinds have. */
 public abstract class ResourceStatus {
     @JsonPropertyDescription("The current conditions, starting with `Ready`.")
-    private List<Condition> conditions;
+    public List<Condition> conditions;
 
     @JsonPropertyDescription(
             "The value of the annotation `tepui.dev/reconcile-requested-at` that the operator handled last.")
-    private String lastHandledReconcileAt;
+    public String lastHandledReconcileAt;
 
     @JsonPropertyDescription(
             "The `metadata.generation` that this status describes. It is -1 until the first reconciliation.")
-    private Long observedGeneration;
+    public Long observedGeneration;
 
     /** The conditions of a status; never null. */
     public static List<Condition> conditionsOf(ResourceStatus statusOrNull) {
@@ -44,29 +44,5 @@ public abstract class ResourceStatus {
         return conditionOf(statusOrNull, type)
                 .filter(condition -> reason.value().equals(condition.getReason()))
                 .isPresent();
-    }
-
-    public List<Condition> getConditions() {
-        return conditions;
-    }
-
-    public void setConditions(List<Condition> conditions) {
-        this.conditions = conditions;
-    }
-
-    public String getLastHandledReconcileAt() {
-        return lastHandledReconcileAt;
-    }
-
-    public void setLastHandledReconcileAt(String lastHandledReconcileAt) {
-        this.lastHandledReconcileAt = lastHandledReconcileAt;
-    }
-
-    public Long getObservedGeneration() {
-        return observedGeneration;
-    }
-
-    public void setObservedGeneration(Long observedGeneration) {
-        this.observedGeneration = observedGeneration;
     }
 }

@@ -29,7 +29,7 @@ public final class StoragePoolSpec {
     @JsonPropertyDescription("The 1, 3 or 5 zones (failure domains) of the pool. Each zone stores one complete copy"
             + " of the data. A pool with three zones tolerates the loss of one, and a pool with five zones"
             + " the loss of two. When the list changes, the pool moves its data and keeps serving.")
-    private List<PoolZone> zones;
+    public List<PoolZone> zones;
 
     @Default("1")
     @Min(1)
@@ -38,112 +38,112 @@ public final class StoragePoolSpec {
     @JsonPropertyDescription("The number of members in each zone, from 1 to 64. When it changes, the pool rebalances"
             + " its replication groups and keeps serving. Removed members stop after their groups have moved."
             + " `kubectl scale` sets this field. Defaults to 1.")
-    private Integer cells = 1;
+    public Integer cells = 1;
 
     @JsonPropertyDescription("Scales `cells` automatically with the load. Omit `cells` from the manifest when you"
             + " use it, because the operator does not override a field that you apply. Only default pools"
             + " have it by default.")
-    private PoolAutoscaling autoscaling;
+    public PoolAutoscaling autoscaling;
 
     @Min(1)
     @Max(256)
     @JsonPropertyDescription("The initial number of replication groups, from 1 to 256. The pool splits groups"
             + " automatically when it needs more. Defaults to 1 per cell, or 1 for every 4 CPUs of a member's limit,"
             + " up to 3 per cell. Immutable after the pool has bootstrapped.")
-    private Integer replicationGroups;
+    public Integer replicationGroups;
 
     @Default("us-east-1")
     @JsonPropertyDescription("The region name of the pool. It is part of every ARN, and identifies the pool to its"
             + " peers. Defaults to `us-east-1`. Immutable after the pool has bootstrapped.")
-    private String region = "us-east-1";
+    public String region = "us-east-1";
 
     @JsonPropertyDescription("The container image of the members. Defaults to the storage node image that the"
             + " operator is configured with. A change causes a rolling restart.")
-    private String image;
+    public String image;
 
     @JsonPropertyDescription("The pull policy of the image: `Always`, `IfNotPresent` or `Never`. If omitted, the"
             + " Kubernetes default applies.")
-    private String imagePullPolicy;
+    public String imagePullPolicy;
 
     @JsonPropertyDescription("The CPU and memory of each member. `limits.memory` is required and must be at least"
             + " 512Mi, because a member sizes its heap and caches from it. Defaults to a memory request and"
             + " limit of 1Gi. If `cpu` is not specified, new members request 250m. A change causes a rolling"
             + " restart.")
-    private ResourceRequirements resources = new ResourceRequirementsBuilder()
+    public ResourceRequirements resources = new ResourceRequirementsBuilder()
             .addToRequests("memory", new Quantity("1", "Gi"))
             .addToLimits("memory", new Quantity("1", "Gi"))
             .build();
 
     @JsonPropertyDescription("The persistent volume of each member.")
-    private PoolStorage storage = new PoolStorage(null, null, null, null, null);
+    public PoolStorage storage = new PoolStorage(null, null, null, null, null);
 
     @JsonPropertyDescription("Controls how the pool deletes expired items from tables with time to live (TTL).")
-    private PoolTimeToLive timeToLive = new PoolTimeToLive(null, null);
+    public PoolTimeToLive timeToLive = new PoolTimeToLive(null, null);
 
     @JsonPropertyDescription("Limits the capacity units that clients may consume per second, regardless of the"
             + " tables' billing mode. Requests above a quota are throttled. Defaults to no limits. A change"
             + " takes effect within seconds, without a restart.")
-    private PoolQuotas quotas;
+    public PoolQuotas quotas;
 
     @JsonPropertyDescription("Lets other namespaces keep tables in this pool, each in its own account."
             + " Requires `authentication: Required`. Disabled by default. A change needs no"
             + " restart.")
-    private PoolSharing sharing;
+    public PoolSharing sharing;
 
     @Default("false")
     @JsonPropertyDescription("If true, all members stop and the pool serves no requests. The volumes and their data"
             + " are kept. Set it to false to resume. Defaults to false.")
-    private Boolean hibernated = false;
+    public Boolean hibernated = false;
 
     @JsonPropertyDescription("The weekly windows in which the operator may restart members for a change of the"
             + " image, resources or configuration. Scaling does not wait for a window. If omitted or empty,"
             + " members can be restarted at any time.")
-    private List<MaintenanceWindow> maintenanceWindows;
+    public List<MaintenanceWindow> maintenanceWindows;
 
     @JsonPropertyDescription("The tolerations of the members' pods. A change causes a rolling restart.")
-    private List<Toleration> tolerations;
+    public List<Toleration> tolerations;
 
     @JsonPropertyDescription("Additional annotations of the members' pods. A change causes a rolling restart.")
-    private Map<String, String> podAnnotations;
+    public Map<String, String> podAnnotations;
 
     @JsonPropertyDescription("Customizes the members' pods. It has the structure of a Kubernetes pod template. A"
             + " change causes a rolling restart.")
-    private MemberPodTemplate podTemplate;
+    public MemberPodTemplate podTemplate;
 
     @JsonPropertyDescription("Customizes the client Service `<pool>`, for example its type or its load balancer"
             + " annotations. A change needs no restart.")
-    private EndpointService serviceTemplate;
+    public EndpointService serviceTemplate;
 
     @JsonPropertyDescription("The pools in other regions, usually in other clusters, with which this pool may"
             + " replicate global tables. You can use the same list in all regions. Adding the first peer or"
             + " removing the last one causes a rolling restart. Other changes need none.")
-    private List<PoolPeer> peers;
+    public List<PoolPeer> peers;
 
     @JsonPropertyDescription(
             "Customizes the Service `<pool>-regions`, through which peers reach this pool. A change needs no restart.")
-    private EndpointService regionServiceTemplate;
+    public EndpointService regionServiceTemplate;
 
     @JsonPropertyDescription("The object store that backups, point-in-time recovery (PITR), imports and exports"
             + " require. A change causes a rolling restart, except in `recovery`. Existing backups are not"
             + " moved to a new store.")
-    private PoolObjectStore objectStore;
+    public PoolObjectStore objectStore;
 
     @JsonPropertyDescription("Configures TLS for clients on port 8443, and mutual TLS (mTLS) between the members and"
             + " with the operator. Enabled by default, with certificates that the operator issues and rotates.")
-    private PoolTls tls;
+    public PoolTls tls;
 
     @JsonPropertyDescription(
             "Controls the NetworkPolicy that admits only members to the replication port. A change needs no restart.")
-    private PoolNetworkPolicy networkPolicy;
+    public PoolNetworkPolicy networkPolicy;
 
     @JsonPropertyDescription("Serves DynamoDB Accelerator (DAX) clients on port 8111, and with TLS on port 9111."
             + " Disabled by default. Enabling or disabling it causes a rolling restart.")
-    private PoolAccelerator accelerator;
+    public PoolAccelerator accelerator;
 
     @JsonPropertyDescription("Enables encryption at rest for the members' files and for backups. Disabled by"
             + " default. Enabling it causes a rolling restart. It cannot be removed after the pool has"
             + " bootstrapped.")
-    private PoolEncryption encryption;
+    public PoolEncryption encryption;
 
     @JsonPropertyDescription("Controls client authentication and authorization. `Required` rejects unauthenticated"
             + " and unauthorized requests. `Observe` allows them and lists the clients in"
@@ -152,12 +152,12 @@ public final class StoragePoolSpec {
             + " mode. A change needs no restart. It"
             + " normally takes effect within a minute, and within two if the operator cannot annotate the"
             + " pods.")
-    private String authentication;
+    public String authentication;
 
     @JsonPropertyDescription("Controls the audit log. `Tables` logs table-level requests and all denied requests."
             + " `Items` also logs item requests, which slows the members down. `None` disables the audit log."
             + " Defaults to `Tables`. A change causes a rolling restart.")
-    private String audit;
+    public String audit;
 
     @Min(0)
     @Max(60)
@@ -165,20 +165,20 @@ public final class StoragePoolSpec {
             + " percent. The block cache shrinks accordingly. A member keeps all vectors of its replication"
             + " groups in memory, at about 5 bytes per dimension. Defaults to 5. A change causes a rolling"
             + " restart.")
-    private Integer vectorMemoryPercent;
+    public Integer vectorMemoryPercent;
 
     @Min(1)
     @Max(8760)
     @JsonPropertyDescription("The time in which the members check all their files and compare all replicas,"
             + " from 1 to 8760 hours. Defaults to 168, which is a week. A change causes a"
             + " rolling restart.")
-    private Integer verificationIntervalHours;
+    public Integer verificationIntervalHours;
 
     @Min(0)
     @Max(60_000)
     @JsonPropertyDescription("The duration from which the members log a request with its phases, up to 60000"
             + " milliseconds. Defaults to 100, and 0 disables that log. A change causes a rolling restart.")
-    private Integer slowRequestMillis;
+    public Integer slowRequestMillis;
 
     @Pattern("^https?://(([a-z0-9]([-a-z0-9]*[a-z0-9])?[.])*[a-z]([-a-z0-9]*[a-z0-9])?[.]?"
             + "|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9]))"
@@ -186,280 +186,16 @@ public final class StoragePoolSpec {
     @JsonPropertyDescription("The OTLP/HTTP endpoint of an OpenTelemetry collector, such as"
             + " `http://collector.monitoring:4318`. It receives spans for the requests that clients have sampled."
             + " Defaults to no tracing. A change causes a rolling restart.")
-    private String otlpEndpoint;
+    public String otlpEndpoint;
 
     @JsonPropertyDescription("The DynamoDB tables that migrations may access with the members' AWS identity, as"
             + " `region/table`. A final `*` matches any rest. Migrations with their own Secret are not restricted."
             + " Defaults to none. A change causes a rolling restart.")
     @Size(max = 100)
-    private List<String> allowedMigrationSources;
+    public List<String> allowedMigrationSources;
 
     @JsonPropertyDescription("The proxy and the private CAs of all HTTP connections to object stores, key services,"
             + " sinks, migration sources and trace collectors. Defaults to the chart value `egress`, which this field"
             + " replaces as a whole. A change causes a rolling restart.")
-    private PoolEgress egress;
-
-    public List<PoolZone> getZones() {
-        return zones;
-    }
-
-    public void setZones(List<PoolZone> zones) {
-        this.zones = zones;
-    }
-
-    public Integer getCells() {
-        return cells;
-    }
-
-    public void setCells(Integer cells) {
-        this.cells = cells;
-    }
-
-    public PoolAutoscaling getAutoscaling() {
-        return autoscaling;
-    }
-
-    public void setAutoscaling(PoolAutoscaling autoscaling) {
-        this.autoscaling = autoscaling;
-    }
-
-    public Integer getReplicationGroups() {
-        return replicationGroups;
-    }
-
-    public void setReplicationGroups(Integer replicationGroups) {
-        this.replicationGroups = replicationGroups;
-    }
-
-    public String getRegion() {
-        return region;
-    }
-
-    public void setRegion(String region) {
-        this.region = region;
-    }
-
-    public String getImage() {
-        return image;
-    }
-
-    public void setImage(String image) {
-        this.image = image;
-    }
-
-    public String getImagePullPolicy() {
-        return imagePullPolicy;
-    }
-
-    public void setImagePullPolicy(String imagePullPolicy) {
-        this.imagePullPolicy = imagePullPolicy;
-    }
-
-    public ResourceRequirements getResources() {
-        return resources;
-    }
-
-    public void setResources(ResourceRequirements resources) {
-        this.resources = resources;
-    }
-
-    public PoolStorage getStorage() {
-        return storage;
-    }
-
-    public void setStorage(PoolStorage storage) {
-        this.storage = storage;
-    }
-
-    public PoolTimeToLive getTimeToLive() {
-        return timeToLive;
-    }
-
-    public void setTimeToLive(PoolTimeToLive timeToLive) {
-        this.timeToLive = timeToLive;
-    }
-
-    public PoolQuotas getQuotas() {
-        return quotas;
-    }
-
-    public void setQuotas(PoolQuotas quotas) {
-        this.quotas = quotas;
-    }
-
-    public Boolean getHibernated() {
-        return hibernated;
-    }
-
-    public void setHibernated(Boolean hibernated) {
-        this.hibernated = hibernated;
-    }
-
-    public List<MaintenanceWindow> getMaintenanceWindows() {
-        return maintenanceWindows;
-    }
-
-    public void setMaintenanceWindows(List<MaintenanceWindow> maintenanceWindows) {
-        this.maintenanceWindows = maintenanceWindows;
-    }
-
-    public List<Toleration> getTolerations() {
-        return tolerations;
-    }
-
-    public void setTolerations(List<Toleration> tolerations) {
-        this.tolerations = tolerations;
-    }
-
-    public Map<String, String> getPodAnnotations() {
-        return podAnnotations;
-    }
-
-    public void setPodAnnotations(Map<String, String> podAnnotations) {
-        this.podAnnotations = podAnnotations;
-    }
-
-    public MemberPodTemplate getPodTemplate() {
-        return podTemplate;
-    }
-
-    public void setPodTemplate(MemberPodTemplate podTemplate) {
-        this.podTemplate = podTemplate;
-    }
-
-    public EndpointService getServiceTemplate() {
-        return serviceTemplate;
-    }
-
-    public void setServiceTemplate(EndpointService serviceTemplate) {
-        this.serviceTemplate = serviceTemplate;
-    }
-
-    public List<PoolPeer> getPeers() {
-        return peers;
-    }
-
-    public void setPeers(List<PoolPeer> peers) {
-        this.peers = peers;
-    }
-
-    public EndpointService getRegionServiceTemplate() {
-        return regionServiceTemplate;
-    }
-
-    public void setRegionServiceTemplate(EndpointService regionServiceTemplate) {
-        this.regionServiceTemplate = regionServiceTemplate;
-    }
-
-    public PoolObjectStore getObjectStore() {
-        return objectStore;
-    }
-
-    public void setObjectStore(PoolObjectStore objectStore) {
-        this.objectStore = objectStore;
-    }
-
-    public PoolTls getTls() {
-        return tls;
-    }
-
-    public void setTls(PoolTls tls) {
-        this.tls = tls;
-    }
-
-    public PoolNetworkPolicy getNetworkPolicy() {
-        return networkPolicy;
-    }
-
-    public void setNetworkPolicy(PoolNetworkPolicy networkPolicy) {
-        this.networkPolicy = networkPolicy;
-    }
-
-    public PoolAccelerator getAccelerator() {
-        return accelerator;
-    }
-
-    public void setAccelerator(PoolAccelerator accelerator) {
-        this.accelerator = accelerator;
-    }
-
-    public PoolEncryption getEncryption() {
-        return encryption;
-    }
-
-    public void setEncryption(PoolEncryption encryption) {
-        this.encryption = encryption;
-    }
-
-    public String getAuthentication() {
-        return authentication;
-    }
-
-    public void setAuthentication(String authentication) {
-        this.authentication = authentication;
-    }
-
-    public String getAudit() {
-        return audit;
-    }
-
-    public void setAudit(String audit) {
-        this.audit = audit;
-    }
-
-    public Integer getVectorMemoryPercent() {
-        return vectorMemoryPercent;
-    }
-
-    public void setVectorMemoryPercent(Integer vectorMemoryPercent) {
-        this.vectorMemoryPercent = vectorMemoryPercent;
-    }
-
-    public PoolEgress getEgress() {
-        return egress;
-    }
-
-    public void setEgress(PoolEgress egress) {
-        this.egress = egress;
-    }
-
-    public List<String> getAllowedMigrationSources() {
-        return allowedMigrationSources;
-    }
-
-    public void setAllowedMigrationSources(List<String> allowedMigrationSources) {
-        this.allowedMigrationSources = allowedMigrationSources;
-    }
-
-    public Integer getVerificationIntervalHours() {
-        return verificationIntervalHours;
-    }
-
-    public void setVerificationIntervalHours(Integer verificationIntervalHours) {
-        this.verificationIntervalHours = verificationIntervalHours;
-    }
-
-    public Integer getSlowRequestMillis() {
-        return slowRequestMillis;
-    }
-
-    public void setSlowRequestMillis(Integer slowRequestMillis) {
-        this.slowRequestMillis = slowRequestMillis;
-    }
-
-    public String getOtlpEndpoint() {
-        return otlpEndpoint;
-    }
-
-    public void setOtlpEndpoint(String otlpEndpoint) {
-        this.otlpEndpoint = otlpEndpoint;
-    }
-
-    public PoolSharing getSharing() {
-        return sharing;
-    }
-
-    public void setSharing(PoolSharing sharing) {
-        this.sharing = sharing;
-    }
+    public PoolEgress egress;
 }

@@ -16,351 +16,135 @@ public final class TableSpec {
     @JsonPropertyDescription("The names and types of the attributes that the keys and search schemas of the table"
             + " and its indexes use. A definition that none of them uses is ignored.")
     @Size(max = 170)
-    private List<AttributeDefinition> attributeDefinitions;
+    public List<AttributeDefinition> attributeDefinitions;
 
     @JsonPropertyDescription("Scales provisioned capacity automatically with the load. `provisionedThroughput` is"
             + " then only the initial capacity. Capacity without a range here can be scaled through the"
             + " Application Auto Scaling API. Applies only if `billingMode` is `PROVISIONED`.")
-    private Autoscaling autoscaling;
+    public Autoscaling autoscaling;
 
     @JsonPropertyDescription("The capacity mode: `PROVISIONED`, or `PAY_PER_REQUEST` for on-demand. You can change"
             + " it at any time. A new table defaults to `PROVISIONED`, as in DynamoDB.")
-    private BillingMode billingMode;
+    public BillingMode billingMode;
 
     @JsonPropertyDescription("Configures point-in-time recovery (PITR), which requires `spec.objectStore` in the"
             + " StoragePool. Disabled by default.")
-    private ContinuousBackups continuousBackups;
+    public ContinuousBackups continuousBackups;
 
     @JsonPropertyDescription("Enables or disables Contributor Insights, which tracks the table's most accessed and"
             + " most throttled partition keys. Each global secondary index has its own setting. A new table defaults"
             + " to `DISABLED`.")
-    private ContributorInsights contributorInsights;
+    public ContributorInsights contributorInsights;
 
     @JsonPropertyDescription("The keys that Contributor Insights tracks. Applies only if `contributorInsights` enables"
             + " it. A new table defaults to `ACCESSED_AND_THROTTLED_KEYS`.")
-    private ContributorInsightsMode contributorInsightsMode;
+    public ContributorInsightsMode contributorInsightsMode;
 
     @JsonPropertyDescription("If true, neither DeleteTable nor deleting this resource deletes the table. It does not"
             + " protect against the deletion of the namespace or a restore in place. A new table defaults to"
             + " false.")
-    private Boolean deletionProtectionEnabled;
+    public Boolean deletionProtectionEnabled;
 
     @JsonPropertyDescription("Up to 20 global secondary indexes. You can add and remove them while the table is in"
             + " use. If the field is omitted, the table keeps its current indexes. An empty list deletes"
             + " them.")
     @Size(max = 20)
-    private List<GlobalSecondaryIndex> globalSecondaryIndexes;
+    public List<GlobalSecondaryIndex> globalSecondaryIndexes;
 
     @Required
     @JsonPropertyDescription("The primary key: a `HASH` attribute (partition key), optionally followed by a `RANGE`"
             + " attribute (sort key). Immutable.")
     @Size(max = 2)
-    private List<KeySchemaElement> keySchema;
+    public List<KeySchemaElement> keySchema;
 
     @JsonPropertyDescription("Up to 5 local secondary indexes, each with the table's partition key and a different"
             + " sort key. They can only be created together with the table. Immutable.")
     @Size(max = 5)
-    private List<LocalSecondaryIndex> localSecondaryIndexes;
+    public List<LocalSecondaryIndex> localSecondaryIndexes;
 
     @JsonPropertyDescription("Migrates a live table from DynamoDB or another compatible endpoint into this table,"
             + " which must be new or empty. The table rejects writes until the cutover. Removing the"
             + " field after the cutover ends the migration once no more late changes are expected, which takes at"
             + " least 15 minutes from the cutover. It cannot be removed earlier.")
-    private Migration migration;
+    public Migration migration;
 
     @JsonPropertyDescription("The maximum throughput of the table. Requests above it are throttled. Applies only if"
             + " `billingMode` is `PAY_PER_REQUEST`. A new table defaults to no limit.")
-    private OnDemandThroughput onDemandThroughput;
+    public OnDemandThroughput onDemandThroughput;
 
     @JsonPropertyDescription(
             "The StoragePool that holds the table. Defaults to the pool `default` in the same namespace. Immutable.")
-    private PoolReference poolRef;
+    public PoolReference poolRef;
 
     @JsonPropertyDescription("The provisioned capacity of the table. Required if `billingMode` is `PROVISIONED`,"
             + " unless `autoscaling` has both a read and a write range, or `restoreFrom` is set. With"
             + " autoscaling, it is only the initial capacity.")
-    private ProvisionedThroughput provisionedThroughput;
+    public ProvisionedThroughput provisionedThroughput;
 
     @JsonPropertyDescription("The resource-based policy of the table and its indexes, as an IAM policy document in"
             + " JSON. Removing the field deletes the policy.")
     @Size(max = 20480)
-    private String resourcePolicy;
+    public String resourcePolicy;
 
     @JsonPropertyDescription("Creates the table from a backup or from another table at a point in time. Set exactly"
             + " one source, which must have this table's key schema. It has no effect on an existing table:"
             + " use `restoreInPlace` for that.")
-    private RestoreSource restoreFrom;
+    public RestoreSource restoreFrom;
 
     @JsonPropertyDescription("Replaces all items of the existing table with those of a backup or a point in time."
             + " The table keeps serving until an atomic switch, which also discards the writes made during"
             + " the restore. Removing the field before the switch cancels the restore.")
-    private RestoreInPlace restoreInPlace;
+    public RestoreInPlace restoreInPlace;
 
     @JsonPropertyDescription("Accepted for compatibility with ACK, but does not change how the table is stored."
             + " Encryption at rest is configured for all tables of a pool, in `spec.encryption` of the"
             + " StoragePool.")
-    private SseSpecification sseSpecification;
+    public SseSpecification sseSpecification;
 
     @JsonPropertyDescription("Up to 10 destinations to which the pool delivers item changes (change data capture):"
             + " HTTP endpoints, Lambda handlers or Kafka topics. By default, a new sink starts with the"
             + " next change, and needs no stream. If the field is omitted, the table keeps its current"
             + " sinks. An empty list removes them.")
     @Size(max = 10)
-    private List<StreamSink> streamSinks;
+    public List<StreamSink> streamSinks;
 
     @JsonPropertyDescription(
             "Configures the table's stream, which clients read through the DynamoDB Streams API. Disabled by default.")
-    private StreamSpecification streamSpecification;
+    public StreamSpecification streamSpecification;
 
     @JsonPropertyDescription("The table class: `STANDARD` or `STANDARD_INFREQUENT_ACCESS`. It is stored and reported"
             + " through the DynamoDB API, but has no effect on storage or performance.")
-    private TableClass tableClass;
+    public TableClass tableClass;
 
     @Required
     @JsonPropertyDescription("The name of the table in the DynamoDB API: 3 to 255 letters, digits, underscores,"
             + " hyphens and dots. Immutable.")
     @Size(max = 255)
-    private String tableName;
+    public String tableName;
 
     @JsonPropertyDescription("The regions to which the table is replicated as a global table. It requires"
             + " `spec.peers` in the StoragePool. The pool's own region is ignored, so you can apply the same"
             + " manifest in all regions. A region that you remove keeps its items and receives no more"
             + " changes. If the field is omitted, the table keeps its current regions.")
     @Size(max = 50)
-    private List<TableReplica> tableReplicas;
+    public List<TableReplica> tableReplicas;
 
     @JsonPropertyDescription(
             "Up to 50 tags. If the field is omitted, the table keeps its current tags. An empty list removes them.")
     @Size(max = 50)
-    private List<Tag> tags;
+    public List<Tag> tags;
 
     @JsonPropertyDescription(
             "Configures time to live (TTL), which deletes expired items automatically. Disabled by default.")
-    private TimeToLive timeToLive;
+    public TimeToLive timeToLive;
 
     @JsonPropertyDescription("Up to 5 indexes for nearest-neighbour vector search. They require the billing mode"
             + " `PAY_PER_REQUEST`. You can add and remove them while the table is in use. If the field is"
             + " omitted, the table keeps its current indexes. An empty list deletes them.")
     @Size(max = 5)
-    private List<VectorIndex> vectorIndexes;
+    public List<VectorIndex> vectorIndexes;
 
     @JsonPropertyDescription("The warm throughput of the table. It is stored and reported through the DynamoDB API,"
             + " but reserves no capacity and does not affect throttling.")
-    private WarmThroughput warmThroughput;
-
-    public List<AttributeDefinition> getAttributeDefinitions() {
-        return attributeDefinitions;
-    }
-
-    public void setAttributeDefinitions(List<AttributeDefinition> attributeDefinitions) {
-        this.attributeDefinitions = attributeDefinitions;
-    }
-
-    public Autoscaling getAutoscaling() {
-        return autoscaling;
-    }
-
-    public void setAutoscaling(Autoscaling autoscaling) {
-        this.autoscaling = autoscaling;
-    }
-
-    public BillingMode getBillingMode() {
-        return billingMode;
-    }
-
-    public void setBillingMode(BillingMode billingMode) {
-        this.billingMode = billingMode;
-    }
-
-    public ContinuousBackups getContinuousBackups() {
-        return continuousBackups;
-    }
-
-    public void setContinuousBackups(ContinuousBackups continuousBackups) {
-        this.continuousBackups = continuousBackups;
-    }
-
-    public ContributorInsights getContributorInsights() {
-        return contributorInsights;
-    }
-
-    public void setContributorInsights(ContributorInsights contributorInsights) {
-        this.contributorInsights = contributorInsights;
-    }
-
-    public ContributorInsightsMode getContributorInsightsMode() {
-        return contributorInsightsMode;
-    }
-
-    public void setContributorInsightsMode(ContributorInsightsMode contributorInsightsMode) {
-        this.contributorInsightsMode = contributorInsightsMode;
-    }
-
-    public Boolean getDeletionProtectionEnabled() {
-        return deletionProtectionEnabled;
-    }
-
-    public void setDeletionProtectionEnabled(Boolean deletionProtectionEnabled) {
-        this.deletionProtectionEnabled = deletionProtectionEnabled;
-    }
-
-    public List<GlobalSecondaryIndex> getGlobalSecondaryIndexes() {
-        return globalSecondaryIndexes;
-    }
-
-    public void setGlobalSecondaryIndexes(List<GlobalSecondaryIndex> globalSecondaryIndexes) {
-        this.globalSecondaryIndexes = globalSecondaryIndexes;
-    }
-
-    public List<KeySchemaElement> getKeySchema() {
-        return keySchema;
-    }
-
-    public void setKeySchema(List<KeySchemaElement> keySchema) {
-        this.keySchema = keySchema;
-    }
-
-    public List<LocalSecondaryIndex> getLocalSecondaryIndexes() {
-        return localSecondaryIndexes;
-    }
-
-    public void setLocalSecondaryIndexes(List<LocalSecondaryIndex> localSecondaryIndexes) {
-        this.localSecondaryIndexes = localSecondaryIndexes;
-    }
-
-    public Migration getMigration() {
-        return migration;
-    }
-
-    public void setMigration(Migration migration) {
-        this.migration = migration;
-    }
-
-    public OnDemandThroughput getOnDemandThroughput() {
-        return onDemandThroughput;
-    }
-
-    public void setOnDemandThroughput(OnDemandThroughput onDemandThroughput) {
-        this.onDemandThroughput = onDemandThroughput;
-    }
-
-    public PoolReference getPoolRef() {
-        return poolRef;
-    }
-
-    public void setPoolRef(PoolReference poolRef) {
-        this.poolRef = poolRef;
-    }
-
-    public ProvisionedThroughput getProvisionedThroughput() {
-        return provisionedThroughput;
-    }
-
-    public void setProvisionedThroughput(ProvisionedThroughput provisionedThroughput) {
-        this.provisionedThroughput = provisionedThroughput;
-    }
-
-    public String getResourcePolicy() {
-        return resourcePolicy;
-    }
-
-    public void setResourcePolicy(String resourcePolicy) {
-        this.resourcePolicy = resourcePolicy;
-    }
-
-    public RestoreInPlace getRestoreInPlace() {
-        return restoreInPlace;
-    }
-
-    public void setRestoreInPlace(RestoreInPlace restoreInPlace) {
-        this.restoreInPlace = restoreInPlace;
-    }
-
-    public RestoreSource getRestoreFrom() {
-        return restoreFrom;
-    }
-
-    public void setRestoreFrom(RestoreSource restoreFrom) {
-        this.restoreFrom = restoreFrom;
-    }
-
-    public SseSpecification getSseSpecification() {
-        return sseSpecification;
-    }
-
-    public void setSseSpecification(SseSpecification sseSpecification) {
-        this.sseSpecification = sseSpecification;
-    }
-
-    public List<StreamSink> getStreamSinks() {
-        return streamSinks;
-    }
-
-    public void setStreamSinks(List<StreamSink> streamSinks) {
-        this.streamSinks = streamSinks;
-    }
-
-    public StreamSpecification getStreamSpecification() {
-        return streamSpecification;
-    }
-
-    public void setStreamSpecification(StreamSpecification streamSpecification) {
-        this.streamSpecification = streamSpecification;
-    }
-
-    public TableClass getTableClass() {
-        return tableClass;
-    }
-
-    public void setTableClass(TableClass tableClass) {
-        this.tableClass = tableClass;
-    }
-
-    public String getTableName() {
-        return tableName;
-    }
-
-    public void setTableName(String tableName) {
-        this.tableName = tableName;
-    }
-
-    public List<TableReplica> getTableReplicas() {
-        return tableReplicas;
-    }
-
-    public void setTableReplicas(List<TableReplica> tableReplicas) {
-        this.tableReplicas = tableReplicas;
-    }
-
-    public List<Tag> getTags() {
-        return tags;
-    }
-
-    public void setTags(List<Tag> tags) {
-        this.tags = tags;
-    }
-
-    public TimeToLive getTimeToLive() {
-        return timeToLive;
-    }
-
-    public void setTimeToLive(TimeToLive timeToLive) {
-        this.timeToLive = timeToLive;
-    }
-
-    public List<VectorIndex> getVectorIndexes() {
-        return vectorIndexes;
-    }
-
-    public void setVectorIndexes(List<VectorIndex> vectorIndexes) {
-        this.vectorIndexes = vectorIndexes;
-    }
-
-    public WarmThroughput getWarmThroughput() {
-        return warmThroughput;
-    }
-
-    public void setWarmThroughput(WarmThroughput warmThroughput) {
-        this.warmThroughput = warmThroughput;
-    }
+    public WarmThroughput warmThroughput;
 }

@@ -60,7 +60,7 @@ class ModelTest {
     @Test
     void shouldIgnoreUnknownFields() {
         Table table = Serialization.unmarshal("{\"spec\":{\"tableName\":\"orders\",\"later\":{\"a\":1}}}", Table.class);
-        assertThat(table.getSpec().getTableName()).isEqualTo("orders");
+        assertThat(table.getSpec().tableName).isEqualTo("orders");
     }
 
     /** A pool that was not read from an API server must have the same defaults as one that was. */

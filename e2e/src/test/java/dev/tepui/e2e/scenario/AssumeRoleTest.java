@@ -92,8 +92,7 @@ class AssumeRoleTest {
     }
 
     private String role(String serviceAccount) {
-        String account =
-                tenant.table("orders").getStatus().getAckResourceMetadata().ownerAccountID();
+        String account = tenant.table("orders").getStatus().ackResourceMetadata.ownerAccountID();
         return "arn:aws:iam::%s:role/%s.%s".formatted(account, tenant.name, serviceAccount);
     }
 
@@ -171,7 +170,6 @@ class AssumeRoleTest {
         terraform.run("apply", "-auto-approve").ok().shows("3 added");
 
         terraform.planShowsNothing();
-        assertThat(tenant.table("declared").getSpec().getGlobalSecondaryIndexes())
-                .hasSize(2);
+        assertThat(tenant.table("declared").getSpec().globalSecondaryIndexes).hasSize(2);
     }
 }

@@ -73,8 +73,7 @@ class ContributorInsightsTest {
             update(client, name, "ENABLE");
             cluster.apply(Manifests.table(name));
 
-            assertThat(cluster.awaitReady(name).getSpec().getContributorInsights())
-                    .isEqualTo(ContributorInsights.ENABLED);
+            assertThat(cluster.awaitReady(name).getSpec().contributorInsights).isEqualTo(ContributorInsights.ENABLED);
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> status(client, name).equals("ENABLED"));
             update(client, name, "DISABLE");

@@ -44,7 +44,7 @@ class GlobalIndexFromManifestTest {
             Table table = cluster.awaitIndexesActive(name);
 
             GlobalSecondaryIndexDescription index =
-                    table.getStatus().getGlobalSecondaryIndexesDescriptions().get(0);
+                    table.getStatus().globalSecondaryIndexesDescriptions.get(0);
             assertThat(index.indexName()).isEqualTo("by-state");
             assertThat(index.indexStatus()).isEqualTo("ACTIVE");
             assertThat(index.indexARN()).endsWith("table/" + name + "/index/by-state");
@@ -56,7 +56,7 @@ class GlobalIndexFromManifestTest {
                             () -> assertThat(keysOf(client, name, "paid")).isEqualTo(keys(1)));
 
             VectorIndexDescription vectors =
-                    table.getStatus().getVectorIndexesDescriptions().get(0);
+                    table.getStatus().vectorIndexesDescriptions.get(0);
             assertThat(vectors.indexName()).isEqualTo("by-total");
             assertThat(vectors.indexStatus()).isEqualTo("ACTIVE");
             assertThat(vectors.dimensions()).isEqualTo(2);
@@ -69,8 +69,8 @@ class GlobalIndexFromManifestTest {
             cluster.apply(Manifests.tableWithoutGlobalIndexes(name) + "  vectorIndexes: []\n");
 
             await().atMost(PATIENCE)
-                    .until(() -> cluster.table(name).getStatus().getGlobalSecondaryIndexesDescriptions() == null
-                            && cluster.table(name).getStatus().getVectorIndexesDescriptions() == null);
+                    .until(() -> cluster.table(name).getStatus().globalSecondaryIndexesDescriptions == null
+                            && cluster.table(name).getStatus().vectorIndexesDescriptions == null);
             assertThatThrownBy(() -> keysOf(client, name, "open"))
                     .isInstanceOf(DynamoDbException.class)
                     .hasMessageContaining("The table does not have the specified index: by-state");

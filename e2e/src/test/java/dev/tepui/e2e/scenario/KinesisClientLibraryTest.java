@@ -36,7 +36,7 @@ class KinesisClientLibraryTest {
         cluster.awaitReady(name);
         cluster.awaitReady(tables.leases());
         cluster.awaitReady(tables.state());
-        String stream = cluster.table(name).getStatus().getLatestStreamARN();
+        String stream = cluster.table(name).getStatus().latestStreamARN;
         Deliveries deliveries = new Deliveries();
         StreamWorker worker = StreamWorker.start(cluster.endpoint(), tables, stream, deliveries);
         try (DynamoDbClient client = cluster.dynamoDb();

@@ -47,7 +47,7 @@ class LateAttemptsTest {
 
             assertThat(trap.awaitLateResponses()).hasSize(2).noneMatch(head -> head.startsWith("HTTP/1.1 200"));
             cluster.awaitAllMembersReady();
-            assertThat(cluster.table(name).getSpec().getTimeToLive()).isNull();
+            assertThat(cluster.table(name).getSpec().timeToLive).isNull();
             assertThat(cluster.table(name).isMarkedForDeletion()).isFalse();
             assertThat(client.describeTimeToLive(request -> request.tableName(name))
                             .timeToLiveDescription()

@@ -122,7 +122,7 @@ class MissingArchiveFileTest {
 
     private static String ready(Table table) {
         return Stream.ofNullable(table.getStatus())
-                .flatMap(status -> Stream.ofNullable(status.getConditions()))
+                .flatMap(status -> Stream.ofNullable(status.conditions))
                 .flatMap(List::stream)
                 .filter(condition -> condition.getType().equals("Ready"))
                 .map(condition -> condition.getStatus() + ": " + condition.getMessage())

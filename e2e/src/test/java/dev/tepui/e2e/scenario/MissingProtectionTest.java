@@ -61,7 +61,7 @@ class MissingProtectionTest {
         List<Condition> conditions = await().atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(
-                        () -> cluster.table(name).getStatus().getConditions(),
+                        () -> cluster.table(name).getStatus().conditions,
                         now -> now.stream().anyMatch(MissingProtectionTest::isStalled));
         assertThat(TestCluster.isReady(conditions)).isFalse();
         return conditions.stream()

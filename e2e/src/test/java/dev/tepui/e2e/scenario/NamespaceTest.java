@@ -90,8 +90,7 @@ class NamespaceTest {
                     .inNamespace(namespace)
                     .withName(TABLE)
                     .get();
-            return table.getStatus() != null
-                    && TestCluster.isReady(table.getStatus().getConditions());
+            return table.getStatus() != null && TestCluster.isReady(table.getStatus().conditions);
         });
     }
 }

@@ -36,13 +36,13 @@ class RestoreInPlaceTest {
     }
 
     private static String restoring(TestCluster cluster, String name, String source) {
-        String id = cluster.table(name).getStatus().getTableID();
+        String id = cluster.table(name).getStatus().tableID;
         return Manifests.table(name) + "  restoreInPlace: {tableID: '%s', from: %s}\n".formatted(id, source);
     }
 
     private static void awaitReason(TestCluster cluster, String name, String type, String reason) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.table(name).getStatus().getConditions())
+                .untilAsserted(() -> assertThat(cluster.table(name).getStatus().conditions)
                         .filteredOn(condition -> condition.getType().equals(type))
                         .extracting(Condition::getReason)
                         .containsExactly(reason));
@@ -84,7 +84,7 @@ class RestoreInPlaceTest {
                         .isOne();
                 RestoreInPlaceStatus status = await().atMost(PATIENCE)
                         .until(
-                                () -> cluster.table(name).getStatus().getRestoreInPlace(),
+                                () -> cluster.table(name).getStatus().restoreInPlace,
                                 now -> now.replacedBackupARN() != null);
 
                 cluster.apply(restoring(cluster, name, "{backupARN: '" + status.replacedBackupARN() + "'}"));

@@ -65,7 +65,7 @@ class StreamSinkTest {
             cluster.apply(Manifests.tableWithoutSinks(name));
             cluster.apply(Manifests.tableWithoutSinks(name));
             await().atMost(PATIENCE).until(() -> condition(cluster, name) == null);
-            assertThat(cluster.table(name).getStatus().getStreamSinks()).isNull();
+            assertThat(cluster.table(name).getStatus().streamSinks).isNull();
         } finally {
             cluster.restoreZone("a");
             cluster.awaitAllMembersReady();
@@ -99,10 +99,9 @@ class StreamSinkTest {
             // The renamed sink keeps that change.
             cluster.apply(manifest.replace("{name: hook,", "{name: webhook,"));
             await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(cluster.table(name).getStatus().getStreamSinks())
-                                    .extracting(StreamSinkStatus::name)
-                                    .containsExactlyInAnyOrder("webhook", "mail"));
+                    .untilAsserted(() -> assertThat(cluster.table(name).getStatus().streamSinks)
+                            .extracting(StreamSinkStatus::name)
+                            .containsExactlyInAnyOrder("webhook", "mail"));
 
             cluster.apply(secret(name, "first-token"));
             await().atMost(PATIENCE).until(() -> receiver.has(Map.of("early", 1)));
@@ -149,7 +148,7 @@ class StreamSinkTest {
 
     private static void awaitMessage(TestCluster cluster, String name, String text) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(cluster.table(name).getStatus().getConditions())
+                .untilAsserted(() -> assertThat(cluster.table(name).getStatus().conditions)
                         .anyMatch(condition -> condition.getMessage().contains(text)));
     }
 
@@ -195,7 +194,7 @@ class StreamSinkTest {
     }
 
     private static boolean isFailing(TestCluster cluster, String name) {
-        List<StreamSinkStatus> sinks = cluster.table(name).getStatus().getStreamSinks();
+        List<StreamSinkStatus> sinks = cluster.table(name).getStatus().streamSinks;
         return "False".equals(condition(cluster, name))
                 && sinks != null
                 && sinks.getFirst().lastFailure() != null;
@@ -203,7 +202,7 @@ class StreamSinkTest {
 
     /** The status of the condition; null if it is absent. */
     private static String condition(TestCluster cluster, String name) {
-        return cluster.table(name).getStatus().getConditions().stream()
+        return cluster.table(name).getStatus().conditions.stream()
                 .filter(condition -> condition.getType().equals("StreamSinksDelivering"))
                 .map(Condition::getStatus)
                 .findFirst()

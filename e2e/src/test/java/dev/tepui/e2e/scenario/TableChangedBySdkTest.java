@@ -41,8 +41,8 @@ class TableChangedBySdkTest {
             assertThat(units.lastIncreaseDateTime()).isNotNull();
             assertThat(changed.billingModeSummary().billingModeAsString()).isEqualTo("PROVISIONED");
             Table resource = cluster.awaitReady(name);
-            assertThat(resource.getSpec().getBillingMode()).isEqualTo(BillingMode.PROVISIONED);
-            assertThat(resource.getSpec().getDeletionProtectionEnabled()).isTrue();
+            assertThat(resource.getSpec().billingMode).isEqualTo(BillingMode.PROVISIONED);
+            assertThat(resource.getSpec().deletionProtectionEnabled).isTrue();
 
             String arn = changed.tableArn();
             client.tagResource(request -> request.resourceArn(arn).tags(tag("team", "shop"), tag("stage", "test")));
@@ -50,10 +50,10 @@ class TableChangedBySdkTest {
             assertThat(client.listTagsOfResource(request -> request.resourceArn(arn))
                             .tags())
                     .containsExactly(tag("team", "shop"));
-            assertThat(cluster.table(name).getSpec().getTags()).hasSize(1);
+            assertThat(cluster.table(name).getSpec().tags).hasSize(1);
 
             updateTimeToLive(client, name, true);
-            assertThat(cluster.table(name).getSpec().getTimeToLive()).isEqualTo(new TimeToLive("expires", true));
+            assertThat(cluster.table(name).getSpec().timeToLive).isEqualTo(new TimeToLive("expires", true));
 
             client.updateTable(request -> request.tableName(name).deletionProtectionEnabled(false));
             client.deleteTable(request -> request.tableName(name));
@@ -81,8 +81,7 @@ class TableChangedBySdkTest {
             client.updateTable(request -> request.tableName(name).deletionProtectionEnabled(true));
             cluster.apply(Manifests.table(name));
 
-            assertThat(cluster.table(name).getSpec().getDeletionProtectionEnabled())
-                    .isTrue();
+            assertThat(cluster.table(name).getSpec().deletionProtectionEnabled).isTrue();
             client.updateTable(request -> request.tableName(name).deletionProtectionEnabled(false));
         }
         cluster.delete(name);

@@ -20,15 +20,15 @@ class TableFromManifestTest {
 
         Table table = cluster.awaitReady(name);
 
-        assertThat(table.getStatus().getTableStatus()).isEqualTo("ACTIVE");
-        assertThat(table.getStatus().getObservedGeneration())
+        assertThat(table.getStatus().tableStatus).isEqualTo("ACTIVE");
+        assertThat(table.getStatus().observedGeneration)
                 .isEqualTo(table.getMetadata().getGeneration());
         try (DynamoDbClient client = cluster.dynamoDb()) {
             TableDescription description =
                     client.describeTable(request -> request.tableName(name)).table();
             assertThat(description.tableStatus()).isEqualTo(TableStatus.ACTIVE);
             assertThat(description.tableArn())
-                    .isEqualTo(table.getStatus().getAckResourceMetadata().arn());
+                    .isEqualTo(table.getStatus().ackResourceMetadata.arn());
             Map<String, AttributeValue> item =
                     Map.of("pk", AttributeValue.fromS("customer-1"), "total", AttributeValue.fromN("12.5"));
             client.putItem(request -> request.tableName(name).item(item));

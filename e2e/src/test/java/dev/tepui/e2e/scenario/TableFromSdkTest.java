@@ -28,8 +28,8 @@ class TableFromSdkTest {
 
             Table table = cluster.awaitReady(name);
 
-            assertThat(table.getSpec().getTableName()).isEqualTo(name);
-            assertThat(table.getSpec().getBillingMode()).hasToString("PAY_PER_REQUEST");
+            assertThat(table.getSpec().tableName).isEqualTo(name);
+            assertThat(table.getSpec().billingMode).hasToString("PAY_PER_REQUEST");
             assertThatThrownBy(() -> TestCluster.createTable(client, name)).isInstanceOf(ResourceInUseException.class);
 
             client.deleteTable(request -> request.tableName(name));
@@ -62,7 +62,7 @@ class TableFromSdkTest {
 
             client.waiter().waitUntilImportCompleted(request -> request.importArn(arn), DynamoDbClients::pollQuickly);
 
-            assertThat(cluster.awaitReady(name).getSpec().getRestoreFrom().importARN())
+            assertThat(cluster.awaitReady(name).getSpec().restoreFrom.importARN())
                     .isEqualTo(arn);
             client.deleteTable(request -> request.tableName(name));
             cluster.awaitGone(name);

@@ -40,10 +40,10 @@ class TableRestoredBySdkTest {
                     request -> request.targetTableName(restored).backupArn(backup));
 
             Table table = cluster.awaitReady(restored);
-            assertThat(table.getSpec().getRestoreFrom().backupARN()).isEqualTo(backup);
+            assertThat(table.getSpec().restoreFrom.backupARN()).isEqualTo(backup);
             assertThat(client.scan(request -> request.tableName(restored)).items())
                     .containsExactly(item);
-            assertThat(cluster.awaitReady(name).getSpec().getContinuousBackups().pointInTimeRecoveryEnabled())
+            assertThat(cluster.awaitReady(name).getSpec().continuousBackups.pointInTimeRecoveryEnabled())
                     .isTrue();
             client.deleteBackup(request -> request.backupArn(backup));
         }

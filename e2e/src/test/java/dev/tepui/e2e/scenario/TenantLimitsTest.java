@@ -68,10 +68,10 @@ class TenantLimitsTest {
                     .item(Map.of("pk", AttributeValue.fromS("a"), "v", AttributeValue.fromS("x".repeat(60_000)))));
         }
 
-        TableStatus status = await().atMost(PATIENCE)
-                .until(this::refreshedStatus, now -> now.getTenant().storageBytes() > 0);
-        assertThat(status.getTenant().storageBytesQuota()).isEqualTo(50_000);
-        assertThat(status.getConditions()).extracting(Condition::getType).contains("QuotaExceeded");
+        TableStatus status =
+                await().atMost(PATIENCE).until(this::refreshedStatus, now -> now.tenant.storageBytes() > 0);
+        assertThat(status.tenant.storageBytesQuota()).isEqualTo(50_000);
+        assertThat(status.conditions).extracting(Condition::getType).contains("QuotaExceeded");
         assertThat(scrapeAll(true)).contains("table=\"" + tenant.name + "/orders\"", "tepui_tenant_quota{");
         assertThat(scrapeAll(false)).contains("tepui_ready").doesNotContain(tenant.name);
     }
@@ -120,9 +120,7 @@ class TenantLimitsTest {
                 """);
 
         await().atMost(PATIENCE).until(() -> entry().orElseThrow().unusableSecrets() != null);
-        assertThat(pool().getStatus().getConditions())
-                .extracting(Condition::getType)
-                .doesNotContain("CredentialsInvalid");
+        assertThat(pool().getStatus().conditions).extracting(Condition::getType).doesNotContain("CredentialsInvalid");
         assertThat(tenant.awaitReady(ORDERS, "ProtectionUnavailable"))
                 .contains("serves requests", "cannot have global tables")
                 .doesNotContain("spec.peers");
@@ -214,7 +212,7 @@ class TenantLimitsTest {
     }
 
     private Optional<PoolTenantStatus> entry() {
-        return Optional.ofNullable(pool().getStatus().getTenants()).orElse(List.of()).stream()
+        return Optional.ofNullable(pool().getStatus().tenants).orElse(List.of()).stream()
                 .filter(entry -> entry.namespace().equals(tenant.name))
                 .findFirst();
     }

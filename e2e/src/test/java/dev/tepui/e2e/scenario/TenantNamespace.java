@@ -95,7 +95,7 @@ final class TenantNamespace implements AutoCloseable {
     }
 
     private Condition ready(String table) {
-        return table(table).getStatus().getConditions().stream()
+        return table(table).getStatus().conditions.stream()
                 .filter(condition -> condition.getType().equals("Ready"))
                 .findFirst()
                 .orElseThrow();

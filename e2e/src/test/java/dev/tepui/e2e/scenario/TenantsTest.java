@@ -105,8 +105,7 @@ class TenantsTest {
             team.apply(TABLE.replace("metadata:\n", "metadata:\n  annotations: {tepui.dev/deletion-policy: retain}\n"));
             team.apply(Manifests.table("cache") + POOL_REF);
             List.of(ORDERS, "cache").forEach(table -> team.awaitReady(table, READY));
-            String account =
-                    team.table(ORDERS).getStatus().getAckResourceMetadata().ownerAccountID();
+            String account = team.table(ORDERS).getStatus().ackResourceMetadata.ownerAccountID();
             try (DynamoDbClient client = team.client()) {
                 put(client, ORDERS, "kept");
 

@@ -149,7 +149,7 @@ final class TestCluster {
 
     /** The number of groups that still have to move, according to the pool's status. */
     int groupsLeft() {
-        PoolScalingStatus scaling = pool().getStatus().getScaling();
+        PoolScalingStatus scaling = pool().getStatus().scaling;
         return scaling == null ? 0 : scaling.groupsLeft();
     }
 
@@ -157,10 +157,10 @@ final class TestCluster {
     boolean isScaledTo(int cells) {
         StoragePool pool = pool();
         List<Pod> pods = members(POOL);
-        return pool.getMetadata().getGeneration().equals(pool.getStatus().getObservedGeneration())
-                && pool.getStatus().getConditions().stream()
+        return pool.getMetadata().getGeneration().equals(pool.getStatus().observedGeneration)
+                && pool.getStatus().conditions.stream()
                         .noneMatch(condition -> condition.getType().equals("Reconciling"))
-                && isReady(pool.getStatus().getConditions())
+                && isReady(pool.getStatus().conditions)
                 && pods.size() == cells * LocalCluster.ZONES.size()
                 && pods.stream().allMatch(this::isReady);
     }
@@ -227,7 +227,7 @@ final class TestCluster {
 
     /** Whether the first zone leads all data groups, and the last one the catalogue. */
     boolean areLeadersPreferred() {
-        return groupsLedIn("a").size() == pool().getStatus().getReplicationGroups()
+        return groupsLedIn("a").size() == pool().getStatus().replicationGroups
                 && groupsLedIn("c").size() == 1;
     }
 
@@ -237,7 +237,7 @@ final class TestCluster {
                         .filter(other -> !other.equals(zone))
                         .mapToInt(other -> groupsLedIn(other).size())
                         .sum()
-                > pool().getStatus().getReplicationGroups();
+                > pool().getStatus().replicationGroups;
     }
 
     /** The UIDs of all PVCs. */
@@ -310,9 +310,7 @@ final class TestCluster {
     Table awaitReady(String name) {
         await("table " + name + " is Ready").atMost(PATIENCE).until(() -> {
             Table table = table(name);
-            return table != null
-                    && table.getStatus() != null
-                    && isReady(table.getStatus().getConditions());
+            return table != null && table.getStatus() != null && isReady(table.getStatus().conditions);
         });
         return table(name);
     }
@@ -322,8 +320,8 @@ final class TestCluster {
         await("indexes of table " + name + " are active").atMost(PATIENCE).until(() -> {
             Table table = table(name);
             return table.getStatus() != null
-                    && table.getStatus().getConditions() != null
-                    && table.getStatus().getConditions().stream()
+                    && table.getStatus().conditions != null
+                    && table.getStatus().conditions.stream()
                             .anyMatch(condition -> condition.getType().equals("IndexesActive")
                                     && condition.getStatus().equals("True")
                                     && condition
@@ -346,8 +344,8 @@ final class TestCluster {
                     && pods.stream().allMatch(this::isReady)
                     && pool != null
                     && pool.getStatus() != null
-                    && isReady(pool.getStatus().getConditions())
-                    && pool.getStatus().getZones().stream().allMatch(zone -> zone.readyMembers() > 0);
+                    && isReady(pool.getStatus().conditions)
+                    && pool.getStatus().zones.stream().allMatch(zone -> zone.readyMembers() > 0);
         });
     }
 

@@ -37,7 +37,7 @@ class TimeToLiveTest {
         String name = cluster.uniqueName("expiring");
         cluster.apply(Manifests.tableWithExpiringItems(name));
         cluster.awaitReady(name);
-        String arn = cluster.table(name).getStatus().getLatestStreamARN();
+        String arn = cluster.table(name).getStatus().latestStreamARN;
         try (DynamoDbClient client = cluster.dynamoDb();
                 DynamoDbStreamsClient streams = cluster.streams()) {
             Set<String> expiring = new TreeSet<>();
@@ -176,7 +176,7 @@ class TimeToLiveTest {
         return await("the status reports how many items were deleted")
                 .atMost(PATIENCE)
                 .until(
-                        () -> cluster.table(table).getStatus().getTimeToLive(),
+                        () -> cluster.table(table).getStatus().timeToLive,
                         status ->
                                 status != null && status.deletedItems() == items && "ENABLED".equals(status.status()));
     }

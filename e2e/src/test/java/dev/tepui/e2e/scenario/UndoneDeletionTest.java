@@ -204,13 +204,13 @@ class UndoneDeletionTest {
 
     private void purgeAndStartEmpty() {
         KeptList kept = awaitKeptTable();
-        PurgeRequest request = new PurgeRequest(kept.pool(), List.of(original.getTableID()));
+        PurgeRequest request = new PurgeRequest(kept.pool(), List.of(original.tableID));
         Secret secret =
                 kubernetes.resource(request.toSecret()).inNamespace(namespace).create();
         patiently().until(() -> kubernetes.resource(secret).get() == null);
         assertThat(keptTables()).isEmpty();
 
-        assertThat(apply(name).getTableID()).isNotEqualTo(original.getTableID());
+        assertThat(apply(name).tableID).isNotEqualTo(original.tableID);
         assertThat(count(null)).isZero();
     }
 
@@ -238,8 +238,8 @@ class UndoneDeletionTest {
     /** Also writes, to show that the index and the sink continue. */
     private void assertIsWhole(String resource) {
         TableStatus status = table(resource).require().getStatus();
-        assertThat(status.getTableID()).isEqualTo(original.getTableID());
-        assertThat(status.getLatestStreamARN()).isEqualTo(original.getLatestStreamARN());
+        assertThat(status.tableID).isEqualTo(original.tableID);
+        assertThat(status.latestStreamARN).isEqualTo(original.latestStreamARN);
         assertThat(count(null)).isEqualTo(items);
         put();
         patiently().until(() -> count(Manifests.BY_DIGIT) == items && receiver.changes() == items);
@@ -260,7 +260,7 @@ class UndoneDeletionTest {
         return patiently()
                 .until(
                         () -> table(resource).require().getStatus(),
-                        status -> status != null && TestCluster.isReady(status.getConditions()));
+                        status -> status != null && TestCluster.isReady(status.conditions));
     }
 
     /** Returns the backup's ARN. */
@@ -277,8 +277,8 @@ class UndoneDeletionTest {
         return patiently()
                 .until(
                         () -> backup().require().getStatus(),
-                        status -> status != null && TestCluster.isReady(status.getConditions()))
-                .getAckResourceMetadata()
+                        status -> status != null && TestCluster.isReady(status.conditions))
+                .ackResourceMetadata
                 .arn();
     }
 
@@ -307,7 +307,7 @@ class UndoneDeletionTest {
                 .untilAsserted(() -> assertThat(keptTables())
                         .flatExtracting(KeptList::entries)
                         .extracting(KeptList.Entry::id)
-                        .containsExactly(original.getTableID()));
+                        .containsExactly(original.tableID));
         return keptTables().getFirst();
     }
 
@@ -326,9 +326,8 @@ class UndoneDeletionTest {
 
     private void awaitReason(String reason) {
         patiently()
-                .untilAsserted(
-                        () -> assertThat(table(name).require().getStatus().getConditions())
-                                .anyMatch(condition -> condition.getReason().equals(reason)));
+                .untilAsserted(() -> assertThat(table(name).require().getStatus().conditions)
+                        .anyMatch(condition -> condition.getReason().equals(reason)));
     }
 
     private void awaitGone(String resource) {

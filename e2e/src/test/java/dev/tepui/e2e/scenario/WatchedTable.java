@@ -57,7 +57,7 @@ final class WatchedTable implements AutoCloseable {
         this.cluster = cluster;
         table = cluster.uniqueName(purpose);
         cluster.apply(Manifests.withVectorIndex(Manifests.tableWithStreamAndIndex(table)));
-        String arn = cluster.awaitReady(table).getStatus().getLatestStreamARN();
+        String arn = cluster.awaitReady(table).getStatus().latestStreamARN;
         client = cluster.dynamoDb();
         clients.add(client);
         streams = cluster.streams();

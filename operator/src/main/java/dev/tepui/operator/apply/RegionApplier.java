@@ -108,7 +108,7 @@ public final class RegionApplier {
         LOG.infof(
                 "issuing the region certificate namespace=%s pool=%s",
                 pool.getMetadata().getNamespace(), pool.getMetadata().getName());
-        return certificates.peer(ca.current(), pool.getSpec().getRegion(), PeerPlan.namesOf(pool));
+        return certificates.peer(ca.current(), pool.getSpec().region, PeerPlan.namesOf(pool));
     }
 
     private CertificateRotation renewIfDue(CertificateRotation ca) {

@@ -52,8 +52,7 @@ public final class ScheduleApplier {
             VerificationPlan.Restore restore, ObservedSchedule observed, KubernetesClient client) {
         Optional<Table> original = original(observed, client);
         if (original.isEmpty()) {
-            return VerificationPlan.Blocked.sourceMissing(
-                    observed.schedule().getSpec().getTableName());
+            return VerificationPlan.Blocked.sourceMissing(observed.schedule().getSpec().tableName);
         }
         Table table = VerificationTable.of(
                 observed.schedule(), restore.backup().getMetadata().getName(), original.get());
@@ -86,9 +85,8 @@ public final class ScheduleApplier {
 
     private static Optional<Table> original(ObservedSchedule observed, KubernetesClient client) {
         return client.resources(Table.class).inNamespace(observed.tenancy().namespace()).list().getItems().stream()
-                .filter(table -> table.getSpec()
-                        .getTableName()
-                        .equals(observed.schedule().getSpec().getTableName()))
+                .filter(table ->
+                        table.getSpec().tableName.equals(observed.schedule().getSpec().tableName))
                 .filter(table -> Tenancy.of(table).equals(observed.tenancy()))
                 .findFirst();
     }

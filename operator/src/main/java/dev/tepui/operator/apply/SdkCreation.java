@@ -27,7 +27,7 @@ final class SdkCreation {
 
     /** The fence of a resource that has never had a table. */
     private static Optional<String> pendingFence(Table table) {
-        boolean hasHadTable = table.getStatus() != null && table.getStatus().getTableID() != null;
+        boolean hasHadTable = table.getStatus() != null && table.getStatus().tableID != null;
         return Optional.ofNullable(table.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(Annotations.CREATION_FENCE))
                 .filter(fence -> !hasHadTable);

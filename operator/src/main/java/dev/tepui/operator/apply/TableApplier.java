@@ -158,7 +158,7 @@ public final class TableApplier {
 
     /** Creates the Table resource of a held table, as for an SDK's CreateTable. */
     public static void createResource(Tenancy tenancy, TableSpec spec, KubernetesClient client) {
-        String table = spec.getTableName();
+        String table = spec.tableName;
         for (String name : List.of(TableNames.resourceName(table), TableNames.resourceNameWithHash(table))) {
             Table resource = TableFromCreateTable.resource(tenancy, name, spec);
             if (ApiWrites.tryCreate(resource, client)) {
@@ -166,7 +166,7 @@ public final class TableApplier {
                 return;
             }
             Table other = client.resource(resource).get();
-            if (other == null || table.equals(other.getSpec().getTableName()) && tenancy.equals(Tenancy.of(other))) {
+            if (other == null || table.equals(other.getSpec().tableName) && tenancy.equals(Tenancy.of(other))) {
                 return;
             }
         }

@@ -44,7 +44,7 @@ final class TableQuotaGate {
             tables.forEach(table -> names.add(table.name()));
             client.resources(Table.class).inNamespace(tenancy.namespace()).list().getItems().stream()
                     .filter(table -> Tenancy.of(table).equals(tenancy) && !table.isMarkedForDeletion())
-                    .forEach(table -> names.add(table.getSpec().getTableName()));
+                    .forEach(table -> names.add(table.getSpec().tableName));
             return names.size() < quota || names.contains(tableName)
                     ? creation.get()
                     : new Result.OverQuota("The namespace " + tenancy.namespace() + " has reached its quota of " + quota
@@ -54,7 +54,7 @@ final class TableQuotaGate {
 
     private long quotaOf(Tenancy tenancy) {
         return pools.pool(tenancy)
-                .map(pool -> pool.getSpec().getSharing())
+                .map(pool -> pool.getSpec().sharing)
                 .map(sharing -> new TenantSettings(sharing, tenancy.namespace())
                         .limits()
                         .tables())

@@ -105,7 +105,7 @@ public final class TableResources {
     /** Creates the resource. A retry of the request that created it succeeds too. */
     public Result create(ProvisioningRequest origin, TableSpec spec) {
         return catchRejection(() -> checkProtection(origin.tenancy(), spec)
-                .orElseGet(() -> quota.admit(origin.tenancy(), spec.getTableName(), () -> tryCreate(origin, spec))));
+                .orElseGet(() -> quota.admit(origin.tenancy(), spec.tableName, () -> tryCreate(origin, spec))));
     }
 
     /** Rejects a request whose table would not be created, and whose client would wait for it forever. */
@@ -141,7 +141,7 @@ public final class TableResources {
 
     private Result tryCreate(ProvisioningRequest origin, TableSpec spec) {
         Tenancy tenancy = origin.tenancy();
-        String tableName = spec.getTableName();
+        String tableName = spec.tableName;
         List<Table> present = all(tenancy, tableName);
         if (!present.isEmpty()) {
             boolean areTerminating = present.stream().allMatch(Table::isMarkedForDeletion);
@@ -179,7 +179,7 @@ public final class TableResources {
      * @return empty once the resources have been removed
      */
     private Optional<Result> awaitRemoval(ProvisioningRequest origin, List<Table> terminating) {
-        String tableName = terminating.getFirst().getSpec().getTableName();
+        String tableName = terminating.getFirst().getSpec().tableName;
         NodeResponse<TableState> inPool = pools.table(origin.tenancy(), tableName);
         if (inPool instanceof NodeResponse.Ok<TableState>) {
             return Optional.of(resultForExisting(terminating.getFirst(), origin));
@@ -222,7 +222,7 @@ public final class TableResources {
         if (origin.fence().isEmpty() && origin.tableId().isEmpty()) {
             return Optional.empty();
         }
-        String tableName = resource.getSpec().getTableName();
+        String tableName = resource.getSpec().tableName;
         return switch (pools.checkFence(origin.tenancy(), tableName, origin.fence())) {
             case NodeResponse.Ok<TableState>(TableState state) -> mismatch(origin, resource, state);
             case NodeResponse.NotFound<TableState> none -> origin.tableId().map(id -> new Result.NotFound());
@@ -256,7 +256,7 @@ public final class TableResources {
 
     private Result resultForExisting(Table table, ProvisioningRequest origin) {
         if (origin.attempt().filter(known -> known.isRetryFor(table)).isEmpty()) {
-            return inUse(table.getSpec().getTableName());
+            return inUse(table.getSpec().tableName);
         }
         return SdkCreation.tryAdopt(table, origin, client) ? new Result.Done() : CONTENDED;
     }
@@ -349,7 +349,7 @@ public final class TableResources {
                             + " both have this tableName, so one adopts the table when the other is deleted."
                             + " Delete both resources in Kubernetes."));
         }
-        if (Boolean.TRUE.equals(table.getSpec().getDeletionProtectionEnabled())) {
+        if (Boolean.TRUE.equals(table.getSpec().deletionProtectionEnabled)) {
             return Optional.of(new Result.Rejected(HttpURLConnection.HTTP_CONFLICT, PROTECTED));
         }
         if (Annotations.retains(table.getMetadata().getAnnotations())) {
@@ -369,10 +369,9 @@ public final class TableResources {
     /** Returns the resources for a table name. The one that owns the table is first; the others are waiting for it. */
     private List<Table> all(Tenancy tenancy, String tableName) {
         return client.resources(Table.class).inNamespace(tenancy.namespace()).list().getItems().stream()
-                .filter(table -> table.getSpec().getTableName().equals(tableName))
+                .filter(table -> table.getSpec().tableName.equals(tableName))
                 .filter(table -> Tenancy.of(table).equals(tenancy))
-                .sorted(Comparator.comparing(
-                        table -> table.getStatus() == null || table.getStatus().getTableID() == null))
+                .sorted(Comparator.comparing(table -> table.getStatus() == null || table.getStatus().tableID == null))
                 .toList();
     }
 

@@ -91,7 +91,7 @@ public record VolumeProtector(
     }
 
     private Optional<PersistentVolumeClaim> objectStoreClaim(StoragePool pool) {
-        return Optional.ofNullable(pool.getSpec().getObjectStore())
+        return Optional.ofNullable(pool.getSpec().objectStore)
                 .map(PoolObjectStore::volumeClaim)
                 .map(ObjectStoreClaim::claimName)
                 .map(name -> client.persistentVolumeClaims()

@@ -100,8 +100,7 @@ public class BackupReconciler implements Reconciler<Backup>, Cleaner<Backup> {
             statusApplier.write(backup, BackupStatusOf.paused(backup, clock.instant()), context);
             return UpdateControl.noUpdate();
         }
-        Optional<Table> table = tables.find(
-                        backup.getMetadata().getNamespace(), backup.getSpec().getTableName())
+        Optional<Table> table = tables.find(backup.getMetadata().getNamespace(), backup.getSpec().tableName)
                 .filter(found -> ObservedBackup.arnOf(backup).isEmpty());
         if (SharedPoolBinder.tryFollow(backup, Tenancy.of(backup), table, context.getClient())) {
             return UpdateControl.<Backup>noUpdate().rescheduleAfter(IMMEDIATELY);

@@ -101,8 +101,7 @@ public class BackupScheduleReconciler implements Reconciler<BackupSchedule> {
             statusApplier.write(schedule, ScheduleStatusOf.paused(observed, now), context);
             return UpdateControl.noUpdate();
         }
-        Optional<Table> table = tables.find(
-                schedule.getMetadata().getNamespace(), schedule.getSpec().getTableName());
+        Optional<Table> table = tables.find(schedule.getMetadata().getNamespace(), schedule.getSpec().tableName);
         if (SharedPoolBinder.tryFollow(schedule, Tenancy.of(schedule), table, context.getClient())) {
             return UpdateControl.<BackupSchedule>noUpdate().rescheduleAfter(IMMEDIATELY);
         }

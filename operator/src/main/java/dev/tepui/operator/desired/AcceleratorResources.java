@@ -49,7 +49,7 @@ public final class AcceleratorResources {
                 variable("TEPUI_ACCELERATOR", "true"),
                 variable("TEPUI_PORT_DAX", String.valueOf(Ports.DAX)),
                 variable("TEPUI_PORT_DAX_TLS", String.valueOf(Ports.DAX_TLS))));
-        PoolCache cache = pool.getSpec().getAccelerator().cache();
+        PoolCache cache = pool.getSpec().accelerator.cache();
         if (cache != null && cache.enabled()) {
             variables.add(variable("TEPUI_CACHE_STALENESS_MILLIS", String.valueOf(cache.maxStalenessMillis())));
         }

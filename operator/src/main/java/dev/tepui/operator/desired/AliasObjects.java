@@ -28,7 +28,7 @@ public record AliasObjects(PoolNames pool, PoolNames alias) {
                         "tepui.dev/endpoint",
                         PoolTls.isRequired(shared) ? pool.tlsEndpoint() : pool.endpoint(),
                         "tepui.dev/region",
-                        shared.getSpec().getRegion()))
+                        shared.getSpec().region))
                 .orElse(Map.of());
         return new ServiceBuilder()
                 .withMetadata(metadata(alias.clientService()))

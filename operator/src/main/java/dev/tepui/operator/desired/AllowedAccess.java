@@ -21,9 +21,9 @@ public record AllowedAccess(List<String> migrationSources, List<String> location
     public static final String EVERYTHING = "*";
 
     public static AllowedAccess of(StoragePool pool) {
-        PoolObjectStore store = pool.getSpec().getObjectStore();
+        PoolObjectStore store = pool.getSpec().objectStore;
         return new AllowedAccess(
-                Objects.requireNonNullElse(pool.getSpec().getAllowedMigrationSources(), List.of()),
+                Objects.requireNonNullElse(pool.getSpec().allowedMigrationSources, List.of()),
                 store == null ? List.of() : ObjectStoreAccess.allowedLocations(store, PoolNames.of(pool)));
     }
 

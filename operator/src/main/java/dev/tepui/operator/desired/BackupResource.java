@@ -33,9 +33,9 @@ public final class BackupResource {
 
     private static Backup of(Tenancy tenancy, String name, String tableName, String backupName) {
         BackupSpec spec = new BackupSpec();
-        spec.setTableName(tableName);
-        spec.setBackupName(backupName);
-        spec.setPoolRef(tenancy.reference());
+        spec.tableName = tableName;
+        spec.backupName = backupName;
+        spec.poolRef = tenancy.reference();
         Backup backup = new Backup();
         backup.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(tenancy.namespace())

@@ -32,7 +32,7 @@ public final class CellSpreading {
 
     /** Whether a pool has the zone that the operator gives a single member. */
     public static boolean hasSingleZone(StoragePool pool) {
-        return pool.getSpec().getZones().equals(onAnyNode(1));
+        return pool.getSpec().zones.equals(onAnyNode(1));
     }
 
     /**

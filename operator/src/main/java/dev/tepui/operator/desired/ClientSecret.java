@@ -2,7 +2,6 @@ package dev.tepui.operator.desired;
 
 import dev.tepui.crd.v1alpha1.PoolTls;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -83,8 +82,8 @@ public final class ClientSecret {
         Map<String, String> data = new TreeMap<>();
         data.put(ID, encoded(pair.id()));
         data.put(SECRET, encoded(pair.secret()));
-        data.put(REGION, encoded(pool.getSpec().getRegion()));
-        data.put(DEFAULT_REGION, encoded(pool.getSpec().getRegion()));
+        data.put(REGION, encoded(pool.getSpec().region));
+        data.put(DEFAULT_REGION, encoded(pool.getSpec().region));
         data.put(ENDPOINT, encoded(endpoint(pool)));
         data.put(STREAMS_ENDPOINT, encoded(endpoint(pool)));
         return data;
@@ -114,7 +113,7 @@ public final class ClientSecret {
 
     private static String endpoint(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getEndpoint)
+                .map(status -> status.endpoint)
                 .orElseGet(() -> initialEndpoint(pool));
     }
 

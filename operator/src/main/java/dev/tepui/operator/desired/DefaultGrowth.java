@@ -30,25 +30,24 @@ public record DefaultGrowth(int maxCells, Optional<Quantity> maxVolumeSize) {
      * @param keepsWhenScaled whether the template specifies {@code storage.whenScaled}
      */
     void addTo(StoragePoolSpec template, boolean keepsWhenScaled) {
-        if (template.getAutoscaling() != null) {
+        if (template.autoscaling != null) {
             return;
         }
-        template.setAutoscaling(
-                new PoolAutoscaling(template.getCells(), Math.max(template.getCells(), maxCells), true, null));
-        PoolStorage storage = template.getStorage();
+        template.autoscaling = new PoolAutoscaling(template.cells, Math.max(template.cells, maxCells), true, null);
+        PoolStorage storage = template.storage;
         Quantity limit = maxVolumeSize.orElseGet(() -> servedBy(template));
-        template.setStorage(new PoolStorage(
+        template.storage = new PoolStorage(
                 storage.size(),
                 storage.storageClassName(),
                 keepsWhenScaled ? storage.whenScaled() : PoolStorage.DELETE,
                 storage.whenLost(),
                 storage.growth() == null
                         ? new PoolStorageGrowth(limit, AT_USED_PERCENT, BY_PERCENT)
-                        : storage.growth()));
+                        : storage.growth());
     }
 
     private static Quantity servedBy(StoragePoolSpec template) {
-        double memoryGib = NodeConfiguration.memoryBytes(template.getResources())
+        double memoryGib = NodeConfiguration.memoryBytes(template.resources)
                         .map(BigDecimal::doubleValue)
                         .orElse(0.0)
                 / (1 << 30);

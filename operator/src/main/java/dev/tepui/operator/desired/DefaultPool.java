@@ -68,16 +68,16 @@ public final class DefaultPool {
             throw new IllegalArgumentException(
                     "the template for default pools is invalid: " + e.getOriginalMessage(), e);
         }
-        if (spec.getZones() == null && !settings.zones().isEmpty()) {
-            spec.setZones(settings.zones().stream()
+        if (spec.zones == null && !settings.zones().isEmpty()) {
+            spec.zones = settings.zones().stream()
                     .map(name -> new PoolZone(name, null))
-                    .toList());
+                    .toList();
         }
-        if (spec.getObjectStore() == null) {
-            spec.setObjectStore(settings.objectStore().orElse(null));
+        if (spec.objectStore == null) {
+            spec.objectStore = settings.objectStore().orElse(null);
         }
         if (!given.has("region")) {
-            settings.region().ifPresent(spec::setRegion);
+            settings.region().ifPresent(value -> spec.region = value);
         }
         settings.growth()
                 .ifPresent(growth -> growth.addTo(spec, given.path("storage").has("whenScaled")));
@@ -93,7 +93,7 @@ public final class DefaultPool {
     public static StoragePool of(
             String namespace, StoragePoolSpec template, List<String> clusterZones, int clusterNodes) {
         ObjectNode fields = JSON.valueToTree(template);
-        if (template.getZones() == null) {
+        if (template.zones == null) {
             List<PoolZone> zones = clusterZones.stream()
                     .limit(CellSpreading.ZONES)
                     .sorted()
@@ -112,8 +112,8 @@ public final class DefaultPool {
             }
         }
         StoragePoolSpec spec = JSON.convertValue(fields, StoragePoolSpec.class);
-        if (spec.getObjectStore() != null) {
-            spec.setObjectStore(ObjectStoreAccess.confined(spec.getObjectStore(), namespace));
+        if (spec.objectStore != null) {
+            spec.objectStore = ObjectStoreAccess.confined(spec.objectStore, namespace);
         }
         return withSpec(namespace, spec);
     }

@@ -24,8 +24,8 @@ public record DeletionNote(String request, String source) {
     public static DeletionNote of(Table table) {
         TableSpec spec = table.getSpec();
         ObjectNode source = JsonNodeFactory.instance.objectNode();
-        Optional.ofNullable(spec.getRestoreFrom()).ifPresent(from -> source.putPOJO("restoreFrom", from));
-        Optional.ofNullable(spec.getMigration())
+        Optional.ofNullable(spec.restoreFrom).ifPresent(from -> source.putPOJO("restoreFrom", from));
+        Optional.ofNullable(spec.migration)
                 .map(Migration::source)
                 .ifPresent(from -> source.put("region", from.region())
                         .put("endpoint", from.endpoint())

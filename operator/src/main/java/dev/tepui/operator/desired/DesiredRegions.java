@@ -23,14 +23,13 @@ public final class DesiredRegions {
      */
     public static TableSpec in(Table table, Stream<GlobalTable> all) {
         TableSpec own = table.getSpec();
-        Optional<GlobalTable> wish = own.getTableReplicas() == null && own.getMigration() == null
-                ? of(own.getTableName(), all)
-                : Optional.empty();
+        Optional<GlobalTable> wish =
+                own.tableReplicas == null && own.migration == null ? of(own.tableName, all) : Optional.empty();
         return wish.map(global -> {
                     TableSpec with = JSON.convertValue(own, TableSpec.class);
-                    with.setTableReplicas(global.getSpec().getReplicationGroup().stream()
+                    with.tableReplicas = global.getSpec().replicationGroup.stream()
                             .map(region -> new TableReplica(region.regionName(), null, null, null, null))
-                            .toList());
+                            .toList();
                     return with;
                 })
                 .orElse(own);
@@ -39,7 +38,7 @@ public final class DesiredRegions {
     /** The GlobalTable that applies to a table. If there are several, the oldest wins. */
     public static Optional<GlobalTable> of(String tableName, Stream<GlobalTable> all) {
         return all.filter(global -> global.getMetadata().getDeletionTimestamp() == null)
-                .filter(global -> tableName.equals(global.getSpec().getGlobalTableName()))
+                .filter(global -> tableName.equals(global.getSpec().globalTableName))
                 .min(Comparator.comparing(
                                 (GlobalTable global) -> global.getMetadata().getCreationTimestamp())
                         .thenComparing(global -> global.getMetadata().getName()));

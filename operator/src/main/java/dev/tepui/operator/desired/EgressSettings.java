@@ -15,7 +15,7 @@ final class EgressSettings {
     private EgressSettings() {}
 
     private static PoolEgress of(StoragePool pool, NodeDefaults defaults) {
-        return Optional.ofNullable(pool.getSpec().getEgress()).orElse(defaults.egress());
+        return Optional.ofNullable(pool.getSpec().egress).orElse(defaults.egress());
     }
 
     static Map<String, String> environment(StoragePool pool, NodeDefaults defaults) {

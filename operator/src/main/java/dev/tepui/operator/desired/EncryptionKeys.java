@@ -37,7 +37,7 @@ final class EncryptionKeys {
      * container that restarts in an older pod would otherwise see them without having the keys.
      */
     static PodTemplateSpec mount(StoragePool pool, PodTemplateSpec template) {
-        PoolEncryption encryption = pool.getSpec().getEncryption();
+        PoolEncryption encryption = pool.getSpec().encryption;
         if (encryption == null) {
             return template;
         }

@@ -15,9 +15,9 @@ public final class ImmutableFields {
         StoragePoolSpec spec = pool.getSpec();
         Map<String, String> fields = new TreeMap<>();
         fields.put("nodes", String.valueOf(zone.nodeSelector() == null ? null : new TreeMap<>(zone.nodeSelector())));
-        fields.put("storageClass", String.valueOf(spec.getStorage().storageClassName()));
-        fields.put("region", spec.getRegion());
-        fields.put("groups", String.valueOf(spec.getReplicationGroups()));
+        fields.put("storageClass", String.valueOf(spec.storage.storageClassName()));
+        fields.put("region", spec.region);
+        fields.put("groups", String.valueOf(spec.replicationGroups));
         return Fingerprint.of(fields);
     }
 }

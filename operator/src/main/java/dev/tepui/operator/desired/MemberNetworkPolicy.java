@@ -54,7 +54,7 @@ final class MemberNetworkPolicy {
                                         pool.getMetadata().getNamespace())
                                 .endNamespaceSelector()
                                 .build())
-                        .addAllToFrom(Stream.ofNullable(pool.getSpec().getSharing())
+                        .addAllToFrom(Stream.ofNullable(pool.getSpec().sharing)
                                 .map(sharing -> new NetworkPolicyPeerBuilder()
                                         .withNamespaceSelector(sharing.namespaceSelector())
                                         .build())

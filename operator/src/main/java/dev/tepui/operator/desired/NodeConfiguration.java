@@ -59,7 +59,7 @@ final class NodeConfiguration {
         PoolNames names = PoolNames.of(pool);
         Map<String, String> environment = new TreeMap<>();
         environment.put("TEPUI_POOL", names.name());
-        environment.put("TEPUI_REGION", pool.getSpec().getRegion());
+        environment.put("TEPUI_REGION", pool.getSpec().region);
         PoolShape shape = PoolShape.of(pool);
         environment.put(MEMBERS, Member.list(shape.members()));
         if (shape.isChanging()) {
@@ -67,9 +67,9 @@ final class NodeConfiguration {
         }
         environment.put("TEPUI_GROUPS", String.valueOf(InitialGroupCount.of(pool)));
         StoragePoolStatus status = pool.getStatus();
-        if (status != null && status.getRecoveryEpoch() != null) {
-            environment.put(RECOVERY_EPOCH, status.getRecoveryEpoch().toString());
-            Optional.ofNullable(status.getPoolID()).ifPresent(id -> environment.put(RECOVERY_POOL_ID, id));
+        if (status != null && status.recoveryEpoch != null) {
+            environment.put(RECOVERY_EPOCH, status.recoveryEpoch.toString());
+            Optional.ofNullable(status.poolID).ifPresent(id -> environment.put(RECOVERY_POOL_ID, id));
         }
         environment.put("TEPUI_DATA_DIR", DATA_DIRECTORY);
         environment.put("TEPUI_PORT_API", String.valueOf(Ports.API));
@@ -85,15 +85,15 @@ final class NodeConfiguration {
                 .ifPresent(bytes -> environment.put("TEPUI_MEMORY_BYTES", bytes.toPlainString()));
         environment.putAll(ObjectStoreAccess.environment(pool));
         environment.putAll(EgressSettings.environment(pool, defaults));
-        Optional.ofNullable(pool.getSpec().getAudit())
+        Optional.ofNullable(pool.getSpec().audit)
                 .ifPresent(wanted -> environment.put("TEPUI_AUDIT_LOG_LEVEL", auditLevel(wanted)));
-        Optional.ofNullable(pool.getSpec().getVectorMemoryPercent())
+        Optional.ofNullable(pool.getSpec().vectorMemoryPercent)
                 .ifPresent(percent -> environment.put("TEPUI_VECTOR_MEMORY_PERCENT", percent.toString()));
-        Optional.ofNullable(pool.getSpec().getVerificationIntervalHours())
+        Optional.ofNullable(pool.getSpec().verificationIntervalHours)
                 .ifPresent(hours -> environment.put("TEPUI_VERIFICATION_INTERVAL_HOURS", hours.toString()));
-        Optional.ofNullable(pool.getSpec().getSlowRequestMillis())
+        Optional.ofNullable(pool.getSpec().slowRequestMillis)
                 .ifPresent(millis -> environment.put("TEPUI_SLOW_REQUEST_MILLIS", millis.toString()));
-        Optional.ofNullable(pool.getSpec().getOtlpEndpoint())
+        Optional.ofNullable(pool.getSpec().otlpEndpoint)
                 .ifPresent(endpoint -> environment.put("TEPUI_OTLP_ENDPOINT", endpoint));
         environment.putAll(AllowedAccess.of(pool).environment());
         return environment;

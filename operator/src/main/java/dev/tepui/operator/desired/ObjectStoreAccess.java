@@ -65,7 +65,7 @@ final class ObjectStoreAccess {
 
     /** The environment variables for all members. */
     static Map<String, String> environment(StoragePool pool) {
-        PoolObjectStore store = pool.getSpec().getObjectStore();
+        PoolObjectStore store = pool.getSpec().objectStore;
         Map<String, String> environment = new TreeMap<>(environment(store, PoolNames.of(pool)));
         if (store != null && store.archiveIntervalSeconds() != null) {
             environment.put(
@@ -142,7 +142,7 @@ final class ObjectStoreAccess {
 
     /** Adds the object store's volumes to the pod template. */
     static PodTemplateSpec mount(StoragePool pool, PodTemplateSpec template) {
-        PoolObjectStore store = pool.getSpec().getObjectStore();
+        PoolObjectStore store = pool.getSpec().objectStore;
         if (store == null) {
             return template;
         }

@@ -42,17 +42,17 @@ record PodSettings(
     /** @param existing the pool's existing StatefulSets */
     static PodSettings of(StoragePool pool, NodeDefaults defaults, DesiredTls tls, Collection<StatefulSet> existing) {
         StoragePoolSpec spec = pool.getSpec();
-        MemberPodTemplate template = spec.getPodTemplate();
+        MemberPodTemplate template = spec.podTemplate;
         Map<String, String> annotations = new TreeMap<>();
-        Optional.ofNullable(spec.getPodAnnotations()).ifPresent(annotations::putAll);
+        Optional.ofNullable(spec.podAnnotations).ifPresent(annotations::putAll);
         if (template != null && template.metadata() != null) {
             annotations.putAll(template.metadata().annotationsOrNone());
         }
         return new PodSettings(
-                spec.getImage() == null ? defaults.image() : spec.getImage(),
-                spec.getImagePullPolicy(),
-                resources(spec.getResources(), existing),
-                spec.getTolerations() == null ? List.of() : List.copyOf(spec.getTolerations()),
+                spec.image == null ? defaults.image() : spec.image,
+                spec.imagePullPolicy,
+                resources(spec.resources, existing),
+                spec.tolerations == null ? List.of() : List.copyOf(spec.tolerations),
                 annotations,
                 template,
                 tls);

@@ -52,7 +52,7 @@ final class PoolServices {
         return fromTemplate(
                 pool,
                 PoolNames.of(pool).clientService(),
-                pool.getSpec().getServiceTemplate(),
+                pool.getSpec().serviceTemplate,
                 CLUSTER_IP,
                 clientPorts(pool, tls));
     }
@@ -61,11 +61,7 @@ final class PoolServices {
     static Service regions(StoragePool pool) {
         List<ServicePort> ports = List.of(port(RegionResources.PORT, Ports.REGIONS));
         return fromTemplate(
-                pool,
-                PoolNames.of(pool).regionService(),
-                pool.getSpec().getRegionServiceTemplate(),
-                "LoadBalancer",
-                ports);
+                pool, PoolNames.of(pool).regionService(), pool.getSpec().regionServiceTemplate, "LoadBalancer", ports);
     }
 
     private static Service fromTemplate(

@@ -36,7 +36,7 @@ public final class RuntimeSecret {
                 .endMetadata()
                 .addToData(TlsSecretData.encode(variables(pool, reference.functionName(), token)))
                 // A retained table keeps its sinks, and a new Table of the same name reuses their Secrets' names.
-                .addToData(TlsSecretData.encode(Map.of("table", table.getSpec().getTableName())))
+                .addToData(TlsSecretData.encode(Map.of("table", table.getSpec().tableName)))
                 .build();
     }
 

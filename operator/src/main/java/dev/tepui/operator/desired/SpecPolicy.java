@@ -36,10 +36,10 @@ public record SpecPolicy(boolean ofStream, String wanted, String present) {
     public boolean isUnexpected(TableSpec spec) {
         String actual = Optional.ofNullable(
                         ofStream
-                                ? Optional.ofNullable(spec.getStreamSpecification())
+                                ? Optional.ofNullable(spec.streamSpecification)
                                         .map(StreamSpecification::resourcePolicy)
                                         .orElse(null)
-                                : spec.getResourcePolicy())
+                                : spec.resourcePolicy)
                 .orElse("");
         return present != null && !Objects.equals(present, actual) && !wanted.equals(actual);
     }

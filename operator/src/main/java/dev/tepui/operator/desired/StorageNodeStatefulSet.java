@@ -123,8 +123,8 @@ final class StorageNodeStatefulSet {
     /** A new volume must hold the data of volumes that have been expanded. */
     private static Quantity size(StoragePool pool) {
         return PoolShape.recorded(pool)
-                .map(bootstrapped -> pool.getStatus().getStorage())
+                .map(bootstrapped -> pool.getStatus().storage)
                 .map(PoolStorageStatus::size)
-                .orElse(pool.getSpec().getStorage().size());
+                .orElse(pool.getSpec().storage.size());
     }
 }

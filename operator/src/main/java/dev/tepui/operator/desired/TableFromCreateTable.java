@@ -64,7 +64,7 @@ public final class TableFromCreateTable {
 
     /** Builds the resource for the pool that received the request. */
     public static Table resource(Tenancy tenancy, String resourceName, TableSpec spec) {
-        spec.setPoolRef(tenancy.reference());
+        spec.poolRef = tenancy.reference();
         Table table = new Table();
         table.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(tenancy.namespace())

@@ -38,7 +38,7 @@ public final class VerificationTable {
     }
 
     private static boolean isOf(String schedule, Table table) {
-        RestoreSource source = table.getSpec().getRestoreFrom();
+        RestoreSource source = table.getSpec().restoreFrom;
         return name(schedule).equals(table.getMetadata().getName())
                 && table.getMetadata().getLabels() != null
                 && schedule.equals(table.getMetadata().getLabels().get(Labels.SCHEDULE))
@@ -53,18 +53,18 @@ public final class VerificationTable {
      */
     public static Table of(BackupSchedule schedule, String backup, Table original) {
         String name = name(schedule.getMetadata().getName());
-        List<KeySchemaElement> key = original.getSpec().getKeySchema();
+        List<KeySchemaElement> key = original.getSpec().keySchema;
         Set<String> used = key.stream().map(KeySchemaElement::attributeName).collect(Collectors.toSet());
-        List<AttributeDefinition> definitions = original.getSpec().getAttributeDefinitions().stream()
+        List<AttributeDefinition> definitions = original.getSpec().attributeDefinitions.stream()
                 .filter(definition -> used.contains(definition.attributeName()))
                 .toList();
         TableSpec spec = new TableSpec();
-        spec.setTableName(name);
-        spec.setKeySchema(key);
-        spec.setAttributeDefinitions(definitions);
-        spec.setBillingMode(BillingMode.PAY_PER_REQUEST);
-        spec.setPoolRef(Tenancy.of(schedule).reference());
-        spec.setRestoreFrom(new RestoreSource(null, null, new LocalReference(backup), null, null, null, null));
+        spec.tableName = name;
+        spec.keySchema = key;
+        spec.attributeDefinitions = definitions;
+        spec.billingMode = BillingMode.PAY_PER_REQUEST;
+        spec.poolRef = Tenancy.of(schedule).reference();
+        spec.restoreFrom = new RestoreSource(null, null, new LocalReference(backup), null, null, null, null);
         Table table = new Table();
         table.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(schedule.getMetadata().getNamespace())

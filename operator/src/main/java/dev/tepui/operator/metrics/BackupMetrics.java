@@ -53,25 +53,23 @@ public final class BackupMetrics {
                 clock,
                 () -> schedules
                         .get()
-                        .filter(schedule ->
-                                !Boolean.TRUE.equals(schedule.getSpec().getSuspend()))
-                        .map(schedule -> since(schedule, BackupScheduleStatus::getLastBackupDateTime)));
+                        .filter(schedule -> !Boolean.TRUE.equals(schedule.getSpec().suspend))
+                        .map(schedule -> since(schedule, status -> status.lastBackupDateTime)));
         register(
                 registry,
                 "verified",
                 clock,
                 () -> schedules
                         .get()
-                        .filter(schedule ->
-                                Boolean.TRUE.equals(schedule.getSpec().getVerify()))
-                        .map(schedule -> since(schedule, BackupScheduleStatus::getLastVerifiedDateTime)));
+                        .filter(schedule -> Boolean.TRUE.equals(schedule.getSpec().verify))
+                        .map(schedule -> since(schedule, status -> status.lastVerifiedDateTime)));
         Gauge.builder(
                         "tepui.operator.backup.schedules.unproved",
                         () -> schedules
                                 .get()
                                 .filter(schedule -> schedule.getStatus() != null)
                                 .filter(schedule -> Conditions.isFalse(
-                                        schedule.getStatus().getConditions(), ConditionType.BACKUPS_VERIFIED))
+                                        schedule.getStatus().conditions, ConditionType.BACKUPS_VERIFIED))
                                 .count())
                 .description("BackupSchedules whose last verification did not restore the complete backup.")
                 .register(registry);
@@ -100,8 +98,8 @@ public final class BackupMetrics {
     }
 
     private static String status(Backup backup) {
-        return backup.getStatus() == null || backup.getStatus().getBackupStatus() == null
+        return backup.getStatus() == null || backup.getStatus().backupStatus == null
                 ? "PENDING"
-                : backup.getStatus().getBackupStatus();
+                : backup.getStatus().backupStatus;
     }
 }

@@ -4,7 +4,6 @@ import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
 import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.AuthenticationMode;
@@ -76,7 +75,7 @@ public final class ResourceMetrics {
                 "When a pool's change of zones or volumes last made progress, in Unix time. Only"
                         + " changes that have left the phase Pending have a series.",
                 pool -> Optional.ofNullable(pool.getStatus())
-                        .map(StoragePoolStatus::getMembership)
+                        .map(status -> status.membership)
                         .filter(change -> change.phase() != Phase.Pending)
                         .map(PoolMembership::lastProgressTime)
                         .map(time -> Instant.parse(time).getEpochSecond()));
@@ -118,7 +117,7 @@ public final class ResourceMetrics {
                         "1 if a pool that has bootstrapped has an object store, otherwise 0.",
                         pool -> Optional.ofNullable(pool.getSpec())
                                 .filter(any -> Member.areBootstrapped(pool))
-                                .map(spec -> spec.getObjectStore() == null ? 0L : 1L)),
+                                .map(spec -> spec.objectStore == null ? 0L : 1L)),
                 new PoolGauge(
                         registry,
                         "tepui.operator.pool.growth.blocked",
@@ -140,7 +139,7 @@ public final class ResourceMetrics {
     private static String ready(HasMetadata resource) {
         if (resource instanceof StoragePool pool
                 && pool.getSpec() != null
-                && Boolean.TRUE.equals(pool.getSpec().getHibernated())) {
+                && Boolean.TRUE.equals(pool.getSpec().hibernated)) {
             return HIBERNATED;
         }
         ResourceStatus status = (ResourceStatus) ((CustomResource<?, ?>) resource).getStatus();

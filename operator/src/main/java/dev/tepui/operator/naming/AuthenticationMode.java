@@ -3,7 +3,6 @@ package dev.tepui.operator.naming;
 import dev.tepui.crd.v1alpha1.Authentication;
 import dev.tepui.crd.v1alpha1.PoolAccessStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -16,7 +15,7 @@ public final class AuthenticationMode {
 
     /** The mode that the members must apply. */
     public static String of(StoragePool pool) {
-        return Objects.requireNonNullElse(pool.getSpec().getAuthentication(), Authentication.REQUIRED);
+        return Objects.requireNonNullElse(pool.getSpec().authentication, Authentication.REQUIRED);
     }
 
     /** Whether the spec or a member admits unauthenticated clients. */
@@ -34,7 +33,7 @@ public final class AuthenticationMode {
      * @param ofNewPools the default mode for new pools
      */
     public static Optional<String> toRecord(StoragePool pool, Optional<String> given, String ofNewPools) {
-        if (pool.getSpec().getAuthentication() != null) {
+        if (pool.getSpec().authentication != null) {
             return Optional.empty();
         }
         // While the members differ, one of them may be closed.
@@ -47,7 +46,7 @@ public final class AuthenticationMode {
     /** Only members of a release without authentication have leaders and report no mode. */
     private static boolean servesWithoutMode(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getGroupsWithLeader)
+                .map(status -> status.groupsWithLeader)
                 .filter(groups -> groups > 0)
                 .isPresent();
     }
@@ -57,6 +56,6 @@ public final class AuthenticationMode {
     }
 
     private static Optional<PoolAccessStatus> reported(StoragePool pool) {
-        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getAccess);
+        return Optional.ofNullable(pool.getStatus()).map(status -> status.access);
     }
 }

@@ -27,22 +27,22 @@ public final class InitialGroupCount {
      */
     public static int of(StoragePool pool) {
         StoragePoolStatus status = pool.getStatus();
-        boolean settled = status != null && status.getPoolID() != null;
-        if (settled && status.getInitialReplicationGroups() != null) {
-            return status.getInitialReplicationGroups();
+        boolean settled = status != null && status.poolID != null;
+        if (settled && status.initialReplicationGroups != null) {
+            return status.initialReplicationGroups;
         }
-        if (pool.getSpec().getReplicationGroups() != null) {
-            return pool.getSpec().getReplicationGroups();
+        if (pool.getSpec().replicationGroups != null) {
+            return pool.getSpec().replicationGroups;
         }
         // Older operators did not record the initial number, but under them the number never changed.
-        return settled && status.getReplicationGroups() != null
-                ? status.getReplicationGroups()
+        return settled && status.replicationGroups != null
+                ? status.replicationGroups
                 : Math.min(GROUPS_MAX, perCell(pool) * Member.cells(pool));
     }
 
     /** One group is the cheapest, because its writes share their messages and fsyncs. */
     private static int perCell(StoragePool pool) {
-        return Optional.ofNullable(pool.getSpec().getResources())
+        return Optional.ofNullable(pool.getSpec().resources)
                 .map(ResourceRequirements::getLimits)
                 .map(limits -> limits.get("cpu"))
                 .map(Quantity::getNumericalAmount)

@@ -3,7 +3,6 @@ package dev.tepui.operator.naming;
 import dev.tepui.crd.v1alpha1.PoolVersionStatus;
 import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import java.util.List;
 import java.util.Optional;
@@ -60,18 +59,18 @@ public record Member(String zone, int cell, String host) {
      * until they hold no data.
      */
     public static int cells(StoragePool pool) {
-        Integer running = pool.getStatus() == null ? null : pool.getStatus().getCells();
-        return running == null ? pool.getSpec().getCells() : running;
+        Integer running = pool.getStatus() == null ? null : pool.getStatus().cells;
+        return running == null ? pool.getSpec().cells : running;
     }
 
     /** Whether the pool's spec requests hibernation. */
     public static boolean areHibernated(StoragePool pool) {
-        return Boolean.TRUE.equals(pool.getSpec().getHibernated());
+        return Boolean.TRUE.equals(pool.getSpec().hibernated);
     }
 
     /** Whether the pool has ever been bootstrapped, according to its status. */
     public static boolean areBootstrapped(StoragePool pool) {
-        return pool.getStatus() != null && Boolean.TRUE.equals(pool.getStatus().getFormed());
+        return pool.getStatus() != null && Boolean.TRUE.equals(pool.getStatus().formed);
     }
 
     /**
@@ -88,7 +87,7 @@ public record Member(String zone, int cell, String host) {
 
     private static boolean haveVersion(StoragePool pool, int since) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getVersion)
+                .map(status -> status.version)
                 .map(PoolVersionStatus::current)
                 .filter(version -> version >= since)
                 .isPresent();
@@ -96,7 +95,7 @@ public record Member(String zone, int cell, String host) {
 
     /** Whether the members use the object store in the spec. A newly added store first requires a restart. */
     public static boolean haveObjectStore(StoragePool pool) {
-        return pool.getSpec().getObjectStore() != null
+        return pool.getSpec().objectStore != null
                 && ResourceStatus.conditionOf(pool.getStatus(), ConditionType.OBJECT_STORE_REACHABLE)
                         .isPresent();
     }

@@ -92,7 +92,7 @@ public record PoolNames(String namespace, String name) {
 
     /** Secret with the certificate that applications of a pool see: the user's, or the operator's. */
     public static String apiCertificate(StoragePool pool) {
-        return Optional.ofNullable(pool.getSpec().getTls())
+        return Optional.ofNullable(pool.getSpec().tls)
                 .map(PoolTls::secretRef)
                 .map(LocalReference::name)
                 .orElseGet(() -> of(pool).apiCertificate());

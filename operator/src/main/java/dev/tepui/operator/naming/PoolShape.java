@@ -3,7 +3,6 @@ package dev.tepui.operator.naming;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolZone;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -28,17 +27,17 @@ public record PoolShape(PoolNames names, int cells, List<PoolZone> zones, List<P
         int cells = Member.cells(pool);
         return recorded(pool)
                 .map(state -> new PoolShape(names, cells, state.zones(), state.nextZones(), state.replacing()))
-                .orElseGet(() -> new PoolShape(names, cells, pool.getSpec().getZones(), List.of(), null));
+                .orElseGet(() -> new PoolShape(names, cells, pool.getSpec().zones, List.of(), null));
     }
 
     /** Empty until the pool has bootstrapped. */
     public static Optional<PoolMembership> recorded(StoragePool pool) {
-        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getMembership);
+        return Optional.ofNullable(pool.getStatus()).map(status -> status.membership);
     }
 
     /** The class for new volumes; null for the cluster's default. A reverted change returns to the former class. */
     public static String storageClass(StoragePool pool) {
-        String named = pool.getSpec().getStorage().storageClassName();
+        String named = pool.getSpec().storage.storageClassName();
         return named != null
                 ? named
                 : recorded(pool).map(PoolMembership::formerStorageClassName).orElse(null);

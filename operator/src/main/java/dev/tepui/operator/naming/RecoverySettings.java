@@ -5,7 +5,6 @@ import dev.tepui.crd.v1alpha1.PoolRecovery;
 import dev.tepui.crd.v1alpha1.RecoveryPolicy;
 import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import java.util.List;
@@ -47,8 +46,6 @@ public final class RecoverySettings {
     }
 
     private static Optional<PoolRecovery> of(StoragePool pool) {
-        return Optional.ofNullable(pool.getSpec())
-                .map(StoragePoolSpec::getObjectStore)
-                .map(PoolObjectStore::recovery);
+        return Optional.ofNullable(pool.getSpec()).map(spec -> spec.objectStore).map(PoolObjectStore::recovery);
     }
 }

@@ -7,7 +7,6 @@ import dev.tepui.crd.v1alpha1.MigrationStatus;
 import dev.tepui.crd.v1alpha1.StreamSink;
 import dev.tepui.crd.v1alpha1.StreamSinkStatus;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.crd.v1alpha1.TableStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +32,7 @@ public record SecretReference(String secret, String functionSink, String functio
         Map<String, SecretReference> kept = new TreeMap<>();
         String resource = table.getMetadata().getName();
         List<StreamSinkStatus> sinks = Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getStreamSinks)
+                .map(status -> status.streamSinks)
                 .orElse(List.of());
         for (StreamSinkStatus sink : sinks) {
             for (String secret : Objects.requireNonNullElse(sink.secretNames(), List.<String>of())) {
@@ -46,8 +45,8 @@ public record SecretReference(String secret, String functionSink, String functio
             }
         }
         Optional.ofNullable(table.getStatus())
-                .filter(status -> table.getSpec().getMigration() == null)
-                .map(TableStatus::getMigration)
+                .filter(status -> table.getSpec().migration == null)
+                .map(status -> status.migration)
                 .map(MigrationStatus::credentialsSecretName)
                 .ifPresent(secret -> kept.put(secret, new SecretReference(secret, null, null)));
         List<SecretReference> specified = inSpec(table);
@@ -57,12 +56,12 @@ public record SecretReference(String secret, String functionSink, String functio
 
     /** Lists the distinct references in a Table's spec. */
     public static List<SecretReference> inSpec(Table table) {
-        List<StreamSink> sinks = Objects.requireNonNullElse(table.getSpec().getStreamSinks(), List.of());
+        List<StreamSink> sinks = Objects.requireNonNullElse(table.getSpec().streamSinks, List.of());
         Stream<SecretReference> provided = Stream.concat(
                         sinks.stream()
                                 .flatMap(sink -> Stream.of(
                                         sink.credentialsSecretName(), sink.deadLetterCredentialsSecretName())),
-                        Optional.ofNullable(table.getSpec().getMigration())
+                        Optional.ofNullable(table.getSpec().migration)
                                 .map(Migration::source)
                                 .map(MigrationSource::credentialsSecretName)
                                 .stream())

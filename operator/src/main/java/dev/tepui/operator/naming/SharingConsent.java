@@ -12,7 +12,7 @@ public final class SharingConsent {
     private SharingConsent() {}
 
     public static boolean isGiven(StoragePool pool, Namespace namespace) {
-        PoolSharing sharing = pool.getSpec().getSharing();
+        PoolSharing sharing = pool.getSpec().sharing;
         if (sharing == null) {
             return false;
         }

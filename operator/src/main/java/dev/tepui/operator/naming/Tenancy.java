@@ -5,7 +5,6 @@ import dev.tepui.crd.v1alpha1.BackupSchedule;
 import dev.tepui.crd.v1alpha1.PoolReference;
 import dev.tepui.crd.v1alpha1.PoolTenantStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -19,15 +18,15 @@ public record Tenancy(PoolNames pool, String namespace) {
     }
 
     public static Tenancy of(Table table) {
-        return of(table, table.getSpec().getPoolRef());
+        return of(table, table.getSpec().poolRef);
     }
 
     public static Tenancy of(Backup backup) {
-        return of(backup, backup.getSpec().getPoolRef());
+        return of(backup, backup.getSpec().poolRef);
     }
 
     public static Tenancy of(BackupSchedule schedule) {
-        return of(schedule, schedule.getSpec().getPoolRef());
+        return of(schedule, schedule.getSpec().poolRef);
     }
 
     private static Tenancy of(HasMetadata resource, PoolReference referenceOrNull) {
@@ -49,7 +48,7 @@ public record Tenancy(PoolNames pool, String namespace) {
     /** The pool's {@code status.tenants}; never null. */
     public static List<PoolTenantStatus> statusesOf(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getTenants)
+                .map(status -> status.tenants)
                 .orElse(List.of());
     }
 

@@ -59,7 +59,7 @@ public final class AdminTokens {
     /** The connection details for a pool's members; empty while the pool has no token. */
     Optional<PoolAccess> access(StoragePool pool) {
         // Before bootstrap, the members may turn out to belong to an earlier pool.
-        String poolId = Member.areBootstrapped(pool) ? pool.getStatus().getPoolID() : null;
+        String poolId = Member.areBootstrapped(pool) ? pool.getStatus().poolID : null;
         String trusted = trusted(PoolNames.of(pool)).orElse(null);
         int port = trusted == null ? Ports.ADMIN : Ports.ADMIN_TLS;
         return of(PoolNames.of(pool))

@@ -77,8 +77,7 @@ public final class BackupObserver {
 
     /** A completed backup no longer changes, so a recently cached list is sufficient. */
     private NodeResponse<BackupState> inPool(Backup backup, Tenancy tenancy, PoolAccess access) {
-        boolean complete = backup.getStatus() != null
-                && BackupState.isCompleted(backup.getStatus().getBackupStatus());
+        boolean complete = backup.getStatus() != null && BackupState.isCompleted(backup.getStatus().backupStatus);
         NodeResponse<BackupState> found =
                 ObservedBackup.find(backup, lists.of(tenancy, access, complete ? refresh : Duration.ZERO));
         // Only a fresh response may establish that a backup is deleted.

@@ -33,7 +33,7 @@ final class CascadingDeletion {
         if (!table.isMarkedForDeletion() || !Tenancy.of(table).isTenant()) {
             return includes(table, client);
         }
-        Boolean isProtected = table.getSpec().getDeletionProtectionEnabled();
+        Boolean isProtected = table.getSpec().deletionProtectionEnabled;
         return isDefinitionDeleted(table, client)
                 || !Boolean.FALSE.equals(isProtected)
                         && isNamespaceDeleted(table, client)

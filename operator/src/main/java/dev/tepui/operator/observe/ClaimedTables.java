@@ -20,9 +20,7 @@ public final class ClaimedTables {
 
     /** Called once, by the reconciler that owns the informer, before that starts. */
     public void readFrom(IndexerResourceCache<Table> cache) {
-        cache.addIndexer(
-                BY_TABLE,
-                table -> List.of(key(Tenancy.of(table), table.getSpec().getTableName())));
+        cache.addIndexer(BY_TABLE, table -> List.of(key(Tenancy.of(table), table.getSpec().tableName)));
         tables = Optional.of(cache);
     }
 
@@ -49,15 +47,14 @@ public final class ClaimedTables {
 
     /** The resource of a table in any pool of the namespace; empty if there is none, or until the cache is set. */
     public Optional<Table> find(String namespace, String tableName) {
-        return tables.flatMap(cache -> cache.list(
-                        namespace, table -> tableName.equals(table.getSpec().getTableName()))
+        return tables.flatMap(cache -> cache.list(namespace, table -> tableName.equals(table.getSpec().tableName))
                 .min(Comparator.comparing((Table table) -> !hasTable(table))
                         .thenComparing(table -> table.getMetadata().getCreationTimestamp())));
     }
 
     /** Other resources that claim the same table are only waiting for it. */
     private static boolean hasTable(Table table) {
-        return table.getStatus() != null && table.getStatus().getTableID() != null;
+        return table.getStatus() != null && table.getStatus().tableID != null;
     }
 
     private static String freeName(IndexerResourceCache<Table> cache, String namespace, String tableName) {

@@ -21,8 +21,7 @@ public record ConflictingTables(Optional<String> owner, Optional<String> heir, b
         PoolNames pool = TableObserver.poolOf(table);
         List<ObjectMeta> others = tables.stream()
                 .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
-                .filter(other ->
-                        other.getSpec().getTableName().equals(table.getSpec().getTableName()))
+                .filter(other -> other.getSpec().tableName.equals(table.getSpec().tableName))
                 .filter(other -> TableObserver.poolOf(other).equals(pool))
                 .map(Table::getMetadata)
                 .filter(other -> !other.getUid().equals(table.getMetadata().getUid()))

@@ -35,8 +35,7 @@ public record DefaultSharedPool(Optional<PoolNames> names) {
         String namespace = table.getMetadata().getNamespace();
         boolean lacksDefault = observed.pool().isEmpty()
                 && Tenancy.of(table).reference() == null
-                && (table.getSpec().getPoolRef() == null
-                        || table.getSpec().getPoolRef().namespace() == null);
+                && (table.getSpec().poolRef == null || table.getSpec().poolRef.namespace() == null);
         return names.filter(pool -> lacksDefault)
                 .map(pool -> new Tenancy(pool, namespace))
                 .map(tenancy -> new Offer(tenancy, hasConsent(tenancy, context)));

@@ -22,11 +22,10 @@ public record EarlierData(List<DataVolume> volumes, List<String> tables) {
                 volumes,
                 tables.stream()
                         .filter(table -> TableObserver.poolOf(table).equals(pool))
-                        .filter(table ->
-                                table.getStatus() != null && table.getStatus().getTableID() != null)
+                        .filter(table -> table.getStatus() != null && table.getStatus().tableID != null)
                         // A tool may have removed the annotation of a table in a shared pool.
-                        .filter(table -> table.getStatus().getPool() == null
-                                || !table.getStatus().getPool().contains("/"))
+                        .filter(table -> table.getStatus().pool == null
+                                || !table.getStatus().pool.contains("/"))
                         .map(table -> table.getMetadata().getName())
                         .sorted()
                         .toList());

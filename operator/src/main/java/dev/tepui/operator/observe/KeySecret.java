@@ -32,16 +32,16 @@ public final class KeySecret {
      * it.
      */
     public static List<String> problems(StoragePool pool, Collection<StatefulSet> existing, KubernetesClient client) {
-        if (pool.getSpec().getEncryption() == null
+        if (pool.getSpec().encryption == null
                 || !existing.isEmpty() && existing.stream().allMatch(set -> isMounted(set, pool))) {
             return List.of();
         }
-        String name = pool.getSpec().getEncryption().secretRef().name();
+        String name = pool.getSpec().encryption.secretRef().name();
         Secret secret = client.secrets()
                 .inNamespace(pool.getMetadata().getNamespace())
                 .withName(name)
                 .get();
-        return problem(secret, pool.getSpec().getEncryption())
+        return problem(secret, pool.getSpec().encryption)
                 .map(problem -> "The Secret " + name + " of spec.encryption " + problem + "." + REMEDY)
                 .stream()
                 .toList();
@@ -76,7 +76,7 @@ public final class KeySecret {
     }
 
     private static boolean isMounted(StatefulSet set, StoragePool pool) {
-        String name = pool.getSpec().getEncryption().secretRef().name();
+        String name = pool.getSpec().encryption.secretRef().name();
         return set.getSpec().getTemplate().getSpec().getVolumes().stream()
                 .anyMatch(volume -> PoolNames.KEYS_VOLUME.equals(volume.getName())
                         && name.equals(volume.getSecret().getSecretName()));

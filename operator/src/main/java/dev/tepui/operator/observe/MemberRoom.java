@@ -33,7 +33,7 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     /** What it uses and what is idle on its node, at least its request and at most its limit. */
     double cpus() {
         NodeStatus.Load load = member.load();
-        ResourceRequirements resources = observed.pool().getSpec().getResources();
+        ResourceRequirements resources = observed.pool().getSpec().resources;
         if (load.idleProcessors() == null || resources.getLimits().containsKey("cpu")) {
             return load.processors();
         }
@@ -151,7 +151,7 @@ public record MemberRoom(ObservedPool observed, NodeStatus member) {
     }
 
     private PoolStorage storage() {
-        return observed.pool().getSpec().getStorage();
+        return observed.pool().getSpec().storage;
     }
 
     private static double amount(Quantity quantity) {

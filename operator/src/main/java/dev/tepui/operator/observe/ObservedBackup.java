@@ -3,7 +3,6 @@ package dev.tepui.operator.observe;
 import dev.tepui.admin.BackupState;
 import dev.tepui.crd.v1alpha1.AckResourceMetadata;
 import dev.tepui.crd.v1alpha1.Backup;
-import dev.tepui.crd.v1alpha1.BackupStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.PoolNames;
@@ -37,7 +36,7 @@ public record ObservedBackup(
     public boolean isAvailableInUnreachablePool() {
         return inPool.filter(NodeResponse.Unreachable.class::isInstance).isPresent()
                 && backup.getStatus() != null
-                && BackupState.isCompleted(backup.getStatus().getBackupStatus());
+                && BackupState.isCompleted(backup.getStatus().backupStatus);
     }
 
     /** The ARN of the resource's backup; empty until it has one. */
@@ -49,7 +48,7 @@ public record ObservedBackup(
     public static Optional<String> arnOf(Backup backup) {
         return Optional.ofNullable(Annotations.backupArn(backup))
                 .or(() -> Optional.ofNullable(backup.getStatus())
-                        .map(BackupStatus::getAckResourceMetadata)
+                        .map(status -> status.ackResourceMetadata)
                         .map(AckResourceMetadata::arn));
     }
 

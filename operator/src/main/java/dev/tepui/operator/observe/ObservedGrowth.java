@@ -32,8 +32,8 @@ public record ObservedGrowth(Optional<ClusterTopology> steadyNodes, List<String>
         if (!PoolAutoscaling.isSelfManaged(pool)) {
             return NONE;
         }
-        boolean needsNodes = pool.getSpec().getAutoscaling().zones() != null
-                || loads.getLast().isBusy();
+        boolean needsNodes =
+                pool.getSpec().autoscaling.zones() != null || loads.getLast().isBusy();
         boolean isGrowing = observed.lacksCells()
                 || PoolShape.of(pool).isChanging()
                 || observed.claims().values().stream().anyMatch(DataVolume::isExpanding);

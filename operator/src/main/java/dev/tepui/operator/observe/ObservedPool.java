@@ -217,7 +217,7 @@ public record ObservedPool(
 
     /** Whether the spec has a cell whose members have not all started. */
     public boolean lacksCells() {
-        int wanted = pool.getSpec().getCells();
+        int wanted = pool.getSpec().cells;
         return placedCells()
                 .filter(placed -> placed < wanted
                         && Member.of(pool, wanted).stream()
@@ -242,9 +242,8 @@ public record ObservedPool(
 
     /** The number of replication groups; the last known number while no member reports it. */
     public int replicationGroups() {
-        Optional<Integer> before = Optional.of(pool)
-                .filter(Member::areBootstrapped)
-                .map(formed -> formed.getStatus().getReplicationGroups());
+        Optional<Integer> before =
+                Optional.of(pool).filter(Member::areBootstrapped).map(formed -> formed.getStatus().replicationGroups);
         return placement()
                 .map(placement -> placement.groups().size())
                 .or(() -> before)

@@ -20,9 +20,7 @@ public record ObservedSchedule(BackupSchedule schedule, List<Backup> backups, Op
 
         backups = backups.stream()
                 .filter(backup -> Tenancy.of(backup).equals(Tenancy.of(schedule)))
-                .filter(backup -> backup.getSpec()
-                        .getTableName()
-                        .equals(schedule.getSpec().getTableName()))
+                .filter(backup -> backup.getSpec().tableName.equals(schedule.getSpec().tableName))
                 .toList();
     }
 

@@ -55,7 +55,7 @@ public record ObservedTable(
     public boolean isPoolBrieflyUnreachable() {
         boolean serves = pool.filter(found -> ResourceStatus.isTrue(found.getStatus(), ConditionType.READY))
                 .isPresent();
-        Long seen = table.getStatus() == null ? null : table.getStatus().getObservedGeneration();
+        Long seen = table.getStatus() == null ? null : table.getStatus().observedGeneration;
         return serves
                 && table.getMetadata().getGeneration().equals(seen)
                 && inPool.filter(NodeResponse.Unreachable.class::isInstance).isPresent();
@@ -84,6 +84,6 @@ public record ObservedTable(
     }
 
     public String tableName() {
-        return table.getSpec().getTableName();
+        return table.getSpec().tableName;
     }
 }

@@ -33,7 +33,7 @@ public record PoolContent(Content content, boolean isExact) {
     }
 
     static Content ofResource(Table table) {
-        return Boolean.TRUE.equals(table.getSpec().getDeletionProtectionEnabled())
+        return Boolean.TRUE.equals(table.getSpec().deletionProtectionEnabled)
                         || !DeletionPolicy.of(table).allowsDeletion()
                 ? Content.Protected
                 : Content.Tables;
@@ -49,7 +49,7 @@ public record PoolContent(Content content, boolean isExact) {
     /** What the catalogue shows of one namespace. A table that has outlived its Table was retained. */
     static Content ofCatalogue(List<TableState> listed, List<Table> resources) {
         Set<String> claimed =
-                resources.stream().map(table -> table.getSpec().getTableName()).collect(Collectors.toSet());
+                resources.stream().map(table -> table.getSpec().tableName).collect(Collectors.toSet());
         return listed.stream()
                 .map(table -> table.definition()
                                         .path("DeletionProtectionEnabled")

@@ -130,7 +130,7 @@ public final class PoolObserver {
                 volumes,
                 List.of(),
                 ObservedGrowth.NONE);
-        if (pool.getSpec().getAutoscaling() == null) {
+        if (pool.getSpec().autoscaling == null) {
             return observed;
         }
         List<PoolLoad> lately = loads.of(observed);
@@ -194,8 +194,8 @@ public final class PoolObserver {
         String wanted = PoolShape.storageClass(pool);
         return PoolShape.recorded(pool)
                 .filter(state -> wanted != null && !wanted.equals(state.storageClassName()))
-                .map(state -> PersistentVolumes.supply(
-                        wanted, pool.getSpec().getStorage().size(), client))
+                .map(state ->
+                        PersistentVolumes.supply(wanted, pool.getSpec().storage.size(), client))
                 .orElse(VolumeSupply.UNKNOWN);
     }
 
@@ -276,10 +276,7 @@ public final class PoolObserver {
                         inventory.in(pool.getMetadata().getNamespace()).stream())
                 .filter(volume -> pool.getMetadata().getName().equals(VolumeLabels.get(volume, Labels.POOL)))
                 .anyMatch(volume -> PoolRecord.of(volume).isPresent());
-        return !hasRecord
-                        && pool.getSpec().getZones().stream()
-                                .map(PoolZone::name)
-                                .allMatch(started::contains)
+        return !hasRecord && pool.getSpec().zones.stream().map(PoolZone::name).allMatch(started::contains)
                 ? NamespaceVolumes.NONE
                 : NamespaceVolumes.read(pool.getMetadata().getNamespace(), context.getClient());
     }

@@ -47,7 +47,7 @@ public record PoolVolumes(
         return volumes.stream()
                 .filter(volume -> new VolumeRetention(volume).isKept() && VolumeLabels.hasState(volume, State.InUse))
                 .filter(volume -> Member.areBootstrapped(pool)
-                        && pool.getStatus().getPoolID().equals(VolumeLabels.get(volume, VolumeLabels.POOL_ID)))
+                        && pool.getStatus().poolID.equals(VolumeLabels.get(volume, VolumeLabels.POOL_ID)))
                 .map(volume -> volume.getMetadata().getName())
                 .filter(name -> !attached.contains(name))
                 .sorted()

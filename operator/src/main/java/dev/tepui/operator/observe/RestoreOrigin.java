@@ -45,9 +45,9 @@ public sealed interface RestoreOrigin {
      * the table that it names. Empty if it needs none.
      */
     static Optional<RestoreOrigin> of(Table table, NodeResponse<TableState> inPool, Sources sources) {
-        RestoreInPlace request = table.getSpec().getRestoreInPlace();
+        RestoreInPlace request = table.getSpec().restoreInPlace;
         RestoreSource source = switch (inPool) {
-            case NodeResponse.NotFound<TableState> missing -> table.getSpec().getRestoreFrom();
+            case NodeResponse.NotFound<TableState> missing -> table.getSpec().restoreFrom;
             case NodeResponse.Ok<TableState>(TableState state)
             when request != null && request.tableID().equals(state.id()) -> request.from();
             default -> null;
@@ -63,7 +63,7 @@ public sealed interface RestoreOrigin {
             return ofTable(source, sources, TableObserver.poolOf(table));
         }
         if (source.backupName() != null) {
-            return ofBackupName(source.backupName(), table.getSpec().getTableName(), sources.backups());
+            return ofBackupName(source.backupName(), table.getSpec().tableName, sources.backups());
         }
         if (source.backupARN() != null) {
             return backup(source.backupARN());
@@ -84,8 +84,8 @@ public sealed interface RestoreOrigin {
                     "The Backup " + name + " belongs to the pool " + other.name() + ", not to this table's pool.");
         }
         return found.map(Backup::getStatus)
-                .filter(status -> BackupState.isCompleted(status.getBackupStatus()))
-                .map(status -> backup(status.getAckResourceMetadata().arn()))
+                .filter(status -> BackupState.isCompleted(status.backupStatus))
+                .map(status -> backup(status.ackResourceMetadata.arn()))
                 .orElseGet(() -> new Unknown(
                         ConditionReason.RESTORE_SOURCE_NOT_READY, "The Backup " + name + " is not available yet."));
     }
@@ -123,7 +123,7 @@ public sealed interface RestoreOrigin {
         }
         PoolNames other = TableObserver.poolOf(found.get());
         return other.equals(pool)
-                ? ofTableName(found.get().getSpec().getTableName(), source.time())
+                ? ofTableName(found.get().getSpec().tableName, source.time())
                 : notFound(
                         "The Table " + name + " belongs to the pool " + other.name() + ", not to this table's pool.");
     }

@@ -65,8 +65,7 @@ public final class TableListings {
         }
         return Optional.ofNullable(listings.get(Tenancy.of(table)))
                 .filter(listing -> !listing.at().isBefore(settled.readAt()) && !isOutdated(listing.at()))
-                .flatMap(listing -> Optional.ofNullable(
-                                listing.tables().get(table.getSpec().getTableName()))
+                .flatMap(listing -> Optional.ofNullable(listing.tables().get(table.getSpec().tableName))
                         .filter(state -> state.replicas().isEmpty())
                         .map(state -> new Listed(state, listing.at())));
     }

@@ -74,7 +74,7 @@ public final class TableObserver {
         Optional<NodeResponse<TableState>> inPool = access.filter(
                         found -> pool.filter(Member::haveSupportedVersion).isPresent() && !cascading)
                 .map(found -> listed.<NodeResponse<TableState>>map(NodeResponse.Ok::new)
-                        .orElseGet(() -> nodes.table(found, table.getSpec().getTableName())));
+                        .orElseGet(() -> nodes.table(found, table.getSpec().tableName)));
         boolean defaultPoolMissing =
                 pool.isEmpty() && !tenancy.isTenant() && PoolNames.DEFAULT_POOL.equals(names.name());
         EarlierData earlier = defaultPoolMissing && !table.isMarkedForDeletion()
@@ -93,8 +93,7 @@ public final class TableObserver {
     }
 
     private boolean isProtected(PoolAccess access, Table table) {
-        return nodes.table(access, table.getSpec().getTableName())
-                        instanceof NodeResponse.Ok<TableState>(TableState state)
+        return nodes.table(access, table.getSpec().tableName) instanceof NodeResponse.Ok<TableState>(TableState state)
                 && state.definition().path("DeletionProtectionEnabled").asBoolean();
     }
 
@@ -125,7 +124,7 @@ public final class TableObserver {
     public Optional<NodeResponse<RecoveryState>> recovery(ObservedTable observed) {
         return observed.inPool()
                 .filter(NodeResponse.NotFound.class::isInstance)
-                .map(missing -> observed.pool().orElseThrow().getSpec().getObjectStore() == null
+                .map(missing -> observed.pool().orElseThrow().getSpec().objectStore == null
                         ? new NodeResponse.NotFound<>()
                         : nodes.recovery(observed.access().orElseThrow(), Optional.of(observed.tableName())));
     }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
     /** Whether the pool is shared, or may have been. Other pools cause no calls. */
     public static boolean mayHaveTenants(StoragePool pool, Context<StoragePool> context) {
-        return pool.getSpec().getSharing() != null
+        return pool.getSpec().sharing != null
                 || !Tenancy.statusesOf(pool).isEmpty()
                 || !services(PoolNames.of(pool), context).isEmpty();
     }
@@ -66,7 +66,7 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
     /** The pools that may read an object: those of its namespace, and the shared ones. */
     public static Set<ResourceID> poolsFor(HasMetadata object, EventSourceContext<StoragePool> context) {
         return context.getPrimaryCache()
-                .list(pool -> pool.getSpec().getSharing() != null
+                .list(pool -> pool.getSpec().sharing != null
                         || pool.getMetadata()
                                 .getNamespace()
                                 .equals(object.getMetadata().getNamespace()))
@@ -101,7 +101,7 @@ public record TenantObserver(NodeClient nodes, DefaultSharedPool defaultPool) {
         boolean isDefault = defaultPool.is(names);
         if (isDefault) {
             // Any user can run a pool, so only that of the cluster's administrator may name namespaces itself.
-            Optional.ofNullable(pool.getSpec().getSharing())
+            Optional.ofNullable(pool.getSpec().sharing)
                     .map(PoolSharing::tenants)
                     .orElse(List.of())
                     .forEach(listed -> wanting.add(listed.namespace()));

@@ -81,7 +81,7 @@ public final class ClientAccess {
                 .filter(value -> PoolApplier.tryPatchSpec(
                         pool, JsonNodeFactory.instance.objectNode().put("authentication", value), context.getClient()))
                 .map(value -> context.getClient().resource(pool).get())
-                .filter(written -> written.getSpec().getAuthentication() == null)
+                .filter(written -> written.getSpec().authentication == null)
                 .ifPresent(written -> {
                     throw new ExplainedException(OLD_DEFINITIONS);
                 });

@@ -178,7 +178,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         PoolOutcome outcome = applier.perform(plan, observed, clients.access(), regions.apply(pool, context), context);
         boolean transferLeadership = leadershipTransfers.isInFlight(observed);
         StoragePoolStatus status = PoolStatusOf.compute(observed, plan, outcome, transferLeadership, clock.instant());
-        status.setTenants(clients.tenants());
+        status.tenants = clients.tenants();
         protection.ifPresent(fact -> VolumeProtectionFact.addTo(status, fact, pool, clock.instant()));
         boolean outdated = statusApplier.write(pool, status, context);
         recordEvents(pool, outcome, context);
@@ -286,7 +286,7 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
             case PoolDeletion.Blocked blocked -> {
                 StoragePoolStatus status =
                         PoolStatusOf.blocked(pool, blocked.reason(), blocked.message(), clock.instant());
-                status.setTenants(access.settleTenants(pool, observer.access(pool), context));
+                status.tenants = access.settleTenants(pool, observer.access(pool), context);
                 statusApplier.write(pool, status, context);
                 yield DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_TROUBLED.toMillis());
             }
@@ -312,12 +312,12 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         if (Member.areHibernated(pool)) {
             return settings.refresh();
         }
-        boolean formed = Boolean.TRUE.equals(status.getFormed());
+        boolean formed = Boolean.TRUE.equals(status.formed);
         if (!formed && ResourceStatus.isTrue(status, ConditionType.STALLED)) {
             return WHILE_TROUBLED;
         }
-        boolean scaled = Objects.equals(status.getCells(), Member.cells(pool)) && status.getScaling() == null;
-        if (!formed && status.getPoolID() != null && !settled(pool)) {
+        boolean scaled = Objects.equals(status.cells, Member.cells(pool)) && status.scaling == null;
+        if (!formed && status.poolID != null && !settled(pool)) {
             return AT_ONCE;
         }
         if (!formed || !scaled) {
@@ -325,23 +325,23 @@ public class PoolReconciler implements Reconciler<StoragePool>, Cleaner<StorageP
         }
         boolean serving = !tls.changing()
                 && clients.areTenantsConfirmed()
-                && !IntegrityStatusOf.isChanging(status.getIntegrity())
-                && !Conditions.isFalse(status.getConditions(), ConditionType.TABLES_RECOVERED)
+                && !IntegrityStatusOf.isChanging(status.integrity)
+                && !Conditions.isFalse(status.conditions, ConditionType.TABLES_RECOVERED)
                 && ResourceStatus.isTrue(status, ConditionType.READY)
                 && ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty();
-        boolean justFormed = status.getGroupsWithLeader() == 0;
+        boolean justFormed = status.groupsWithLeader == 0;
         return serving ? settings.refresh() : justFormed ? WHILE_STARTING : WHILE_TROUBLED;
     }
 
     /** Whether a change of members has made progress, so that its next step may be due. */
     private static boolean hasAdvanced(StoragePool pool, StoragePoolStatus status) {
         return PoolShape.recorded(pool)
-                .filter(before -> !before.equals(status.getMembership()))
+                .filter(before -> !before.equals(status.membership))
                 .isPresent();
     }
 
     private static boolean settled(StoragePool pool) {
-        return pool.getStatus() != null && pool.getStatus().getPoolID() != null;
+        return pool.getStatus() != null && pool.getStatus().poolID != null;
     }
 
     /** PVCs have no owner reference, so that data outlives the pool and its StatefulSets. A label names the pool. */

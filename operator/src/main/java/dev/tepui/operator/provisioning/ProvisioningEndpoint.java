@@ -59,12 +59,12 @@ public class ProvisioningEndpoint {
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return MemberRequest.invalid(e);
         }
-        if (spec.getTableName() == null) {
+        if (spec.tableName == null) {
             return MemberRequest.error(MemberRequest.UNPROCESSABLE, "Validation", "TableName is missing");
         }
         LOG.infof(
                 "received an SDK request to create a table namespace=%s pool=%s table=%s",
-                tenancy.namespace(), tenancy.poolName(), spec.getTableName());
+                tenancy.namespace(), tenancy.poolName(), spec.tableName);
         return response(tables.create(origin(tenancy, headers), spec), HttpURLConnection.HTTP_CREATED);
     }
 

@@ -18,7 +18,7 @@ final class AcceleratorStatusOf {
      */
     static PoolAcceleratorStatus compute(ObservedPool observed, DesiredTls tls) {
         StoragePool pool = observed.pool();
-        boolean known = pool.getStatus() != null && pool.getStatus().getAccelerator() != null;
+        boolean known = pool.getStatus() != null && pool.getStatus().accelerator != null;
         if (!PoolAccelerator.isWanted(pool)
                 || !known
                         && !AcceleratorResources.isServed(

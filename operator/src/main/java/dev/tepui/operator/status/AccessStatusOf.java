@@ -37,7 +37,7 @@ final class AccessStatusOf {
     /** Null if the status is unknown. */
     static PoolAccessStatus compute(ObservedPool observed, Instant now) {
         PoolAccessStatus before = Optional.ofNullable(observed.pool().getStatus())
-                .map(status -> status.getAccess())
+                .map(status -> status.access)
                 .orElse(null);
         if (observed.statuses().isEmpty()) {
             return before;

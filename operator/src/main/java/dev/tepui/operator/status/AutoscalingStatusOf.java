@@ -51,11 +51,11 @@ final class AutoscalingStatusOf {
     /** Null if the spec does not enable autoscaling. */
     static PoolAutoscalingStatus compute(ObservedPool observed, PoolPlan plan, PoolAutoscalingStatus beforeOrNull) {
         StoragePool pool = observed.pool();
-        PoolAutoscaling bounds = pool.getSpec().getAutoscaling();
+        PoolAutoscaling bounds = pool.getSpec().autoscaling;
         if (bounds == null || observed.loads().isEmpty()) {
             return null;
         }
-        boolean volumesGrow = plan.volumes().canGrow(pool.getSpec().getStorage().growth());
+        boolean volumesGrow = plan.volumes().canGrow(pool.getSpec().storage.growth());
         Optional<String> limit =
                 PoolAutoscaling.isSelfManaged(pool) ? DesiredCells.limitReached(observed) : Optional.empty();
         return new AutoscalingStatusOf(observed.loads(), bounds, volumesGrow)
@@ -213,7 +213,7 @@ final class AutoscalingStatusOf {
      */
     static Optional<Fact> fact(ObservedPool observed, Optional<DesiredCells> scaled, List<Condition> before) {
         StoragePool pool = observed.pool();
-        if (pool.getSpec().getAutoscaling() == null) {
+        if (pool.getSpec().autoscaling == null) {
             return Optional.empty();
         }
         Optional<String> editor = DesiredCells.scaledBy(pool);
@@ -222,7 +222,7 @@ final class AutoscalingStatusOf {
                     ConditionType.AUTOSCALING,
                     ConditionReason.CELLS_APPLIED,
                     "spec.cells was set by " + editor.get() + ". To resume autoscaling, annotate this StoragePool with "
-                            + Annotations.AUTOSCALE_FROM + "=" + pool.getSpec().getCells() + "."));
+                            + Annotations.AUTOSCALE_FROM + "=" + pool.getSpec().cells + "."));
         }
         Optional<String> owner = DesiredCells.appliedBy(pool);
         if (owner.isPresent()) {
@@ -237,7 +237,7 @@ final class AutoscalingStatusOf {
 
     /** The fact that reports a new cell count. */
     static Fact changed(StoragePool pool, DesiredCells scaled) {
-        int cells = pool.getSpec().getCells();
+        int cells = pool.getSpec().cells;
         return Fact.isTrue(
                 ConditionType.AUTOSCALING,
                 scaled.cells() > cells ? ConditionReason.SCALED_OUT : ConditionReason.SCALED_IN,

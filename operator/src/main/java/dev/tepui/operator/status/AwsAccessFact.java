@@ -19,7 +19,7 @@ final class AwsAccessFact {
     /** The fact according to the members that have responded; see {@link AllMembersCondition}. */
     static Fact of(StoragePool pool, Collection<NodeStatus> members) {
         AllowedAccess allowed = AllowedAccess.of(pool);
-        PoolObjectStore store = pool.getSpec().getObjectStore();
+        PoolObjectStore store = pool.getSpec().objectStore;
         boolean usesBuckets = store != null && store.volumeClaim() == null;
         List<String> open = new ArrayList<>();
         if (allowed.migrationSources().contains(AllowedAccess.EVERYTHING)) {

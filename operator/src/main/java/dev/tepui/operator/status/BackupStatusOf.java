@@ -23,12 +23,12 @@ public final class BackupStatusOf {
             ObservedBackup observed, BackupPlan plan, Optional<NodeResponse<BackupState>> begun, Instant now) {
         Backup backup = observed.backup();
         BackupStatus status = copy(backup);
-        status.setPool(Tenancy.of(observed.backup()).poolName());
+        status.pool = Tenancy.of(observed.backup()).poolName();
         state(plan, begun).ifPresent(state -> describe(status, state, observed));
         if (plan instanceof BackupPlan.Lost || plan instanceof BackupPlan.Dismiss) {
-            status.setBackupStatus(BackupState.DELETED);
+            status.backupStatus = BackupState.DELETED;
         }
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(backup));
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(backup);
         return StatusCopy.complete(status, backup, Conditions::merge, facts(plan, begun), now);
     }
 
@@ -122,16 +122,16 @@ public final class BackupStatusOf {
     }
 
     private static void describe(BackupStatus status, BackupState state, ObservedBackup observed) {
-        String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
-        status.setAckResourceMetadata(TableStatusOf.metadata(state.arn(), region));
-        status.setBackupStatus(state.status());
-        status.setBackupType(state.type());
-        status.setBackupCreationDateTime(StatusTimes.text(state.createdAt()));
-        status.setBackupDateTime(StatusTimes.text(state.time()));
-        status.setBackupExpiryDateTime(StatusTimes.text(state.expiresAt()));
+        String region = observed.pool().map(pool -> pool.getSpec().region).orElse("");
+        status.ackResourceMetadata = TableStatusOf.metadata(state.arn(), region);
+        status.backupStatus = state.status();
+        status.backupType = state.type();
+        status.backupCreationDateTime = StatusTimes.text(state.createdAt());
+        status.backupDateTime = StatusTimes.text(state.time());
+        status.backupExpiryDateTime = StatusTimes.text(state.expiresAt());
         // The counts of an incomplete backup do not describe the table.
-        status.setItemCount(state.isAvailable() ? state.itemCount() : null);
-        status.setBackupSizeBytes(state.isAvailable() ? state.sizeBytes() : null);
+        status.itemCount = state.isAvailable() ? state.itemCount() : null;
+        status.backupSizeBytes = state.isAvailable() ? state.sizeBytes() : null;
     }
 
     /** Copies the last known values, which remain if the pool reports nothing. */

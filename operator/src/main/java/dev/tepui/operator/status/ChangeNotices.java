@@ -17,7 +17,7 @@ public final class ChangeNotices {
     /** The start or the end of a change. The condition {@code Stalled} reports one that is blocked. */
     static Optional<Notice> between(StoragePool pool, StoragePoolStatus after) {
         boolean wasActive = isActive(PoolShape.recorded(pool).orElse(null));
-        PoolMembership now = after.getMembership();
+        PoolMembership now = after.membership;
         if (!wasActive && isActive(now)) {
             return Optional.of(new Notice(false, "ChangeStarted", now.message()));
         }

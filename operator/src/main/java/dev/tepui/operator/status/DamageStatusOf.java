@@ -119,7 +119,7 @@ final class DamageStatusOf {
 
     private static List<PoolDamage> listedIn(StoragePoolStatus statusOrNull) {
         return Optional.ofNullable(statusOrNull)
-                .map(StoragePoolStatus::getIntegrity)
+                .map(status -> status.integrity)
                 .map(PoolIntegrity::damage)
                 .orElse(List.of());
     }

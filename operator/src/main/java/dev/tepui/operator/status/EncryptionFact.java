@@ -26,7 +26,7 @@ final class EncryptionFact {
         List<NodeStatus> nodes = observed.statuses().stream()
                 .sorted(Comparator.comparing(NodeStatus::node))
                 .toList();
-        if (observed.pool().getSpec().getEncryption() == null || nodes.isEmpty()) {
+        if (observed.pool().getSpec().encryption == null || nodes.isEmpty()) {
             return Optional.empty();
         }
         List<NodeStatus.Encryption> reported = nodes.stream()
@@ -60,7 +60,7 @@ final class EncryptionFact {
 
     /** The advice for a Table that specifies its own KMS key. */
     static Optional<Advice> advice(ObservedTable observed) {
-        SseSpecification wanted = observed.table().getSpec().getSseSpecification();
+        SseSpecification wanted = observed.table().getSpec().sseSpecification;
         if (wanted == null || !Boolean.TRUE.equals(wanted.enabled())) {
             return Optional.empty();
         }

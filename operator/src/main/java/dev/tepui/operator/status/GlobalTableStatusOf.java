@@ -7,7 +7,6 @@ import dev.tepui.crd.v1alpha1.GlobalTableStatus;
 import dev.tepui.crd.v1alpha1.ReplicaDescription;
 import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.Annotations;
@@ -37,21 +36,19 @@ public final class GlobalTableStatusOf {
         GlobalTableStatus before = Objects.requireNonNullElseGet(global.getStatus(), GlobalTableStatus::new);
         List<Fact> facts = facts(global, table, counts);
         boolean active = facts.getFirst().truth() == Fact.Truth.TRUE;
-        boolean wasActive =
-                ACTIVE.equals(before.getGlobalTableStatus()) || UPDATING.equals(before.getGlobalTableStatus());
+        boolean wasActive = ACTIVE.equals(before.globalTableStatus) || UPDATING.equals(before.globalTableStatus);
         GlobalTableStatus status = new GlobalTableStatus();
-        status.setGlobalTableStatus(active ? ACTIVE : wasActive ? UPDATING : CREATING);
-        status.setCreationDateTime(global.getMetadata().getCreationTimestamp());
-        status.setAckResourceMetadata(new AckResourceMetadata(
-                "arn:aws:dynamodb::" + TableStatusOf.ACCOUNT + ":global-table/"
-                        + global.getSpec().getGlobalTableName(),
+        status.globalTableStatus = active ? ACTIVE : wasActive ? UPDATING : CREATING;
+        status.creationDateTime = global.getMetadata().getCreationTimestamp();
+        status.ackResourceMetadata = new AckResourceMetadata(
+                "arn:aws:dynamodb::" + TableStatusOf.ACCOUNT + ":global-table/" + global.getSpec().globalTableName,
                 TableStatusOf.ACCOUNT,
                 TableStatusOf.PARTITION,
-                table.flatMap(GlobalTableStatusOf::region).orElse("")));
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(global));
+                table.flatMap(GlobalTableStatusOf::region).orElse(""));
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(global);
         Long generation = global.getMetadata().getGeneration();
-        status.setObservedGeneration(generation);
-        status.setConditions(Conditions.merge(before.getConditions(), facts, generation, now));
+        status.observedGeneration = generation;
+        status.conditions = Conditions.merge(before.conditions, facts, generation, now);
         return status;
     }
 
@@ -68,19 +65,18 @@ public final class GlobalTableStatusOf {
         if (table.isEmpty()) {
             return waiting(
                     ConditionReason.TABLE_NOT_FOUND,
-                    "There is no Table in this namespace whose tableName is "
-                            + global.getSpec().getGlobalTableName() + ".");
+                    "There is no Table in this namespace whose tableName is " + global.getSpec().globalTableName + ".");
         }
         String resource = table.get().getMetadata().getName();
-        if (table.get().getSpec().getTableReplicas() != null) {
+        if (table.get().getSpec().tableReplicas != null) {
             return Fact.ofRejection(
                     ConditionReason.REPLICAS_SAID,
                     "The Table " + resource
                             + " already specifies spec.tableReplicas. Remove that field or delete this GlobalTable.");
         }
-        if (table.get().getSpec().getMigration() != null
+        if (table.get().getSpec().migration != null
                 || Optional.ofNullable(table.get().getStatus())
-                        .map(TableStatus::getMigration)
+                        .map(status -> status.migration)
                         .isPresent()) {
             return waiting(
                     ConditionReason.CREATING,
@@ -130,11 +126,11 @@ public final class GlobalTableStatusOf {
     private static List<String> missingRegions(GlobalTable global, Table table) {
         String own = region(table).orElse(null);
         List<String> active =
-                Optional.ofNullable(table.getStatus()).map(TableStatus::getReplicas).orElse(List.of()).stream()
+                Optional.ofNullable(table.getStatus()).map(status -> status.replicas).orElse(List.of()).stream()
                         .filter(replica -> ACTIVE.equals(replica.replicaStatus()))
                         .map(ReplicaDescription::regionName)
                         .toList();
-        return global.getSpec().getReplicationGroup().stream()
+        return global.getSpec().replicationGroup.stream()
                 .map(GlobalTableReplica::regionName)
                 .filter(region -> !region.equals(own) && !active.contains(region))
                 .toList();
@@ -142,7 +138,7 @@ public final class GlobalTableStatusOf {
 
     private static Optional<String> region(Table table) {
         return Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getAckResourceMetadata)
+                .map(status -> status.ackResourceMetadata)
                 .map(AckResourceMetadata::region);
     }
 

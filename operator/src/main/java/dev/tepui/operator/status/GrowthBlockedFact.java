@@ -37,14 +37,14 @@ record GrowthBlockedFact(ObservedPool observed, PoolPlan plan, List<Condition> b
     /** Whether the rejection of an expansion is this condition's to report, because no user has asked for it. */
     static boolean ownsRejection(StoragePool pool, PoolPlan plan) {
         return PoolAutoscaling.isSelfManaged(pool)
-                && plan.volumes().size().compareTo(pool.getSpec().getStorage().size()) > 0;
+                && plan.volumes().size().compareTo(pool.getSpec().storage.size()) > 0;
     }
 
     private Optional<Fact> pendingCells() {
         if (!observed.lacksCells() || !hasLasted(START_WITHIN)) {
             return Optional.empty();
         }
-        int cells = observed.pool().getSpec().getCells();
+        int cells = observed.pool().getSpec().cells;
         String state = plan.scaling().cells() < cells
                 ? " wait until a repair, a restart or a change has finished."
                 : " have not started.";

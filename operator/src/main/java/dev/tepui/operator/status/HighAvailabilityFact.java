@@ -36,7 +36,7 @@ public final class HighAvailabilityFact {
     /** A Table repeats only a lasting weakness, so that a rolling restart does not update every Table. */
     static Optional<Fact> ofTable(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .flatMap(status -> Conditions.factOf(status.getConditions(), ConditionType.HIGHLY_AVAILABLE))
+                .flatMap(status -> Conditions.factOf(status.conditions, ConditionType.HIGHLY_AVAILABLE))
                 .filter(fact ->
                         fact.reason() == ConditionReason.SINGLE_COPY || fact.reason() == ConditionReason.SHARED_NODE);
     }

@@ -26,14 +26,14 @@ record IndexDescriptions(Table table, TableState state) {
     List<GlobalSecondaryIndexDescription> global() {
         return each(state.globalSecondaryIndexes(), index -> {
             Optional<GlobalSecondaryIndex> definition = find(
-                    TableFromCreateTable.spec(state.definition()).getGlobalSecondaryIndexes(),
+                    TableFromCreateTable.spec(state.definition()).globalSecondaryIndexes,
                     known -> known.indexName().equals(index.name()));
             return definition
                     .map(known -> description(index, known))
                     .orElseGet(() -> descriptionOfDeleting(
                             index,
                             find(
-                                    before(TableStatus::getGlobalSecondaryIndexesDescriptions),
+                                    before(status -> status.globalSecondaryIndexesDescriptions),
                                     known -> known.indexName().equals(index.name()))));
         });
     }
@@ -42,10 +42,10 @@ record IndexDescriptions(Table table, TableState state) {
     List<VectorIndexDescription> vectors() {
         return each(state.vectorIndexes(), index -> {
             Optional<VectorIndex> definition = find(
-                            TableFromCreateTable.spec(state.definition()).getVectorIndexes(),
+                            TableFromCreateTable.spec(state.definition()).vectorIndexes,
                             known -> known.indexName().equals(index.name()))
                     .or(() -> find(
-                                    before(TableStatus::getVectorIndexesDescriptions),
+                                    before(status -> status.vectorIndexesDescriptions),
                                     known -> known.indexName().equals(index.name()))
                             .map(IndexDescriptions::definition));
             return new VectorIndexDescription(

@@ -122,13 +122,13 @@ final class IndexStatusOf {
 
     /** Empty when the spec has no such list. */
     private static Optional<List<String>> globalInSpec(Table table) {
-        return Optional.ofNullable(table.getSpec().getGlobalSecondaryIndexes())
+        return Optional.ofNullable(table.getSpec().globalSecondaryIndexes)
                 .map(indexes ->
                         indexes.stream().map(GlobalSecondaryIndex::indexName).toList());
     }
 
     private static Optional<List<String>> vectorsInSpec(Table table) {
-        return Optional.ofNullable(table.getSpec().getVectorIndexes())
+        return Optional.ofNullable(table.getSpec().vectorIndexes)
                 .map(indexes -> indexes.stream().map(VectorIndex::indexName).toList());
     }
 

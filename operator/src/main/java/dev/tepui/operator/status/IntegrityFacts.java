@@ -29,7 +29,7 @@ public final class IntegrityFacts {
     /** The tables that are damaged beyond repair, according to the pool's status. */
     public static List<String> tablesToRestore(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getIntegrity)
+                .map(status -> status.integrity)
                 .map(PoolIntegrity::tablesToRestore)
                 .orElse(List.of());
     }
@@ -44,11 +44,11 @@ public final class IntegrityFacts {
     }
 
     static List<Fact> ofPool(ObservedPool observed, IntegrityReports reports, StoragePoolStatus pool, Instant now) {
-        PoolIntegrity status = pool.getIntegrity();
+        PoolIntegrity status = pool.integrity;
         if (status == null) {
             return List.of();
         }
-        Optional<Fact> damage = divergence(status).or(() -> damage(status, pool.getQuorumLoss() == null, now));
+        Optional<Fact> damage = divergence(status).or(() -> damage(status, pool.quorumLoss == null, now));
         Optional<Fact> verified = damage.map(
                         fact -> Fact.isFalse(ConditionType.DATA_VERIFIED, fact.reason(), fact.message()))
                 .or(() -> observed.members().isEmpty()

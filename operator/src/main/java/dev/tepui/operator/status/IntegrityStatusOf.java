@@ -6,7 +6,6 @@ import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.PoolIntegrity.Group;
 import dev.tepui.crd.v1alpha1.PoolIntegrity.Request;
 import dev.tepui.crd.v1alpha1.PoolIntegrity.Volume;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Member;
 import dev.tepui.operator.observe.ObservedPool;
@@ -41,8 +40,8 @@ public final class IntegrityStatusOf {
     /** Null if the members do not verify their data. A pool inherits nothing from a predecessor with another ID. */
     static PoolIntegrity compute(ObservedPool observed, IntegrityReports reports, String poolId, Instant now) {
         PoolIntegrity before = Optional.ofNullable(observed.pool().getStatus())
-                .filter(status -> Objects.equals(poolId, status.getPoolID()))
-                .map(StoragePoolStatus::getIntegrity)
+                .filter(status -> Objects.equals(poolId, status.poolID))
+                .map(status -> status.integrity)
                 .orElse(NONE);
         if (reports.members().isEmpty() && (before.equals(NONE) || observed.allResponded())) {
             return null;

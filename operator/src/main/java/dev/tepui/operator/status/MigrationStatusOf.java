@@ -80,7 +80,7 @@ public final class MigrationStatusOf {
 
     /** Adds the migration, if any, to the facts about a table, which start with {@code Ready}. */
     static void addFacts(List<Fact> facts, Table table, Optional<TableState> state) {
-        Migration spec = table.getSpec().getMigration();
+        Migration spec = table.getSpec().migration;
         if (state.isEmpty() && spec != null) {
             // The last known value is not kept, because users cut over when the condition is True.
             Fact ready = facts.getFirst();
@@ -92,12 +92,12 @@ public final class MigrationStatusOf {
 
     /** The warning that an open table has become read-only. A rollback can end before a condition shows it. */
     static Optional<Notice> rollback(Table table, TableStatus after) {
-        Migration spec = table.getSpec().getMigration();
+        Migration spec = table.getSpec().migration;
         boolean wasOpen = Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getMigration)
+                .map(status -> status.migration)
                 .filter(MigrationStatusOf::isOpen)
                 .isPresent();
-        return Optional.ofNullable(after.getMigration())
+        return Optional.ofNullable(after.migration)
                 .filter(migration -> wasOpen && !isOpen(migration))
                 .filter(migration -> spec != null && !Migration.TARGET.equals(spec.primary()))
                 .map(migration -> new Notice(
@@ -113,7 +113,7 @@ public final class MigrationStatusOf {
 
     /** The longest delay until the next poll; empty unless a migration is out of sync. Every poll may be a write. */
     public static Optional<Duration> pollInterval(TableStatus status, Instant now) {
-        if (!Conditions.isFalse(status.getConditions(), ConditionType.MIGRATION_SYNCED)) {
+        if (!Conditions.isFalse(status.conditions, ConditionType.MIGRATION_SYNCED)) {
             return Optional.empty();
         }
         return Optional.of(ResourceStatus.conditionOf(status, ConditionType.READY)

@@ -125,7 +125,7 @@ public record Notice(boolean warning, String reason, String message) {
     /** The notices for the conditions that changed. The same reason in several conditions is reported once. */
     public static List<Notice> between(ResourceStatus beforeOrNull, ResourceStatus after) {
         List<Condition> before = ResourceStatus.conditionsOf(beforeOrNull);
-        return after.getConditions().stream()
+        return after.conditions.stream()
                 .filter(condition -> NEWS.contains(condition.getReason())
                         || REPORTED.stream().anyMatch(type -> type.value().equals(condition.getType())))
                 .filter(condition -> hasChanged(before, condition))

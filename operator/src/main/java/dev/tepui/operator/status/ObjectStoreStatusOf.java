@@ -73,7 +73,7 @@ final class ObjectStoreStatusOf {
                 .filter(node -> node.objectStore() != null && node.objectStore().configured())
                 .sorted(Comparator.comparing(NodeStatus::node))
                 .toList();
-        if (observed.pool().getSpec().getObjectStore() == null || reporting.isEmpty()) {
+        if (observed.pool().getSpec().objectStore == null || reporting.isEmpty()) {
             return Optional.empty();
         }
         List<NodeStatus> failing = reporting.stream()

@@ -34,12 +34,8 @@ public final class PlaceholderStatusOf {
         List<Fact> facts = new ArrayList<>(missing.stream().toList());
         missing.filter(any -> !ResourceStatus.isTrue(status, ConditionType.STALLED))
                 .ifPresent(fact -> facts.add(Fact.isTrue(ConditionType.STALLED, fact.reason(), fact.message())));
-        status.setConditions(Conditions.add(
-                status.getConditions(),
-                before(table),
-                facts,
-                table.getMetadata().getGeneration(),
-                now));
+        status.conditions = Conditions.add(
+                status.conditions, before(table), facts, table.getMetadata().getGeneration(), now);
     }
 
     private static List<Condition> before(Table table) {

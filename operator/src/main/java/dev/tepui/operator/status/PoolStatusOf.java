@@ -50,65 +50,65 @@ public final class PoolStatusOf {
         StoragePool pool = observed.pool();
         StoragePoolStatus status = new StoragePoolStatus();
         Optional<String> poolId =
-                poolId(plan.formation(), outcome).or(() -> before(pool).map(StoragePoolStatus::getPoolID));
+                poolId(plan.formation(), outcome).or(() -> before(pool).map(reported -> reported.poolID));
         // Never reset: this flag prevents the members from being asked to bootstrap the pool again.
-        status.setFormed(Member.areBootstrapped(pool)
-                || poolId(plan.formation(), outcome).isPresent());
-        poolId.ifPresent(status::setPoolID);
+        status.formed = Member.areBootstrapped(pool)
+                || poolId(plan.formation(), outcome).isPresent();
+        poolId.ifPresent(value -> status.poolID = value);
         if (plan.formation() instanceof BootstrapPlan.Settle settle) {
-            status.setPoolID(settle.poolId());
+            status.poolID = settle.poolId();
         }
         PoolNames names = PoolNames.of(pool);
-        status.setEndpoint(plan.tls().hasPlainService(pool) ? names.endpoint() : names.tlsEndpoint());
-        status.setAccelerator(AcceleratorStatusOf.compute(observed, plan.tls()));
-        status.setAccess(AccessStatusOf.compute(observed, now));
-        status.setArchive(ObjectStoreStatusOf.archive(
+        status.endpoint = plan.tls().hasPlainService(pool) ? names.endpoint() : names.tlsEndpoint();
+        status.accelerator = AcceleratorStatusOf.compute(observed, plan.tls());
+        status.access = AccessStatusOf.compute(observed, now);
+        status.archive = ObjectStoreStatusOf.archive(
                 observed.statuses(),
-                pool.getSpec().getObjectStore(),
-                before(pool).map(StoragePoolStatus::getArchive).orElse(null)));
-        status.setAutoscaling(AutoscalingStatusOf.compute(
+                pool.getSpec().objectStore,
+                before(pool).map(reported -> reported.archive).orElse(null));
+        status.autoscaling = AutoscalingStatusOf.compute(
                 observed,
                 plan,
-                before(pool).map(StoragePoolStatus::getAutoscaling).orElse(null)));
-        status.setRegions(RegionStatusOf.entries(observed, outcome.regions()));
-        status.setCells(plan.scaling().cells());
-        status.setMembership(plan.change().status());
-        status.setScaling(scalingProgress(pool, plan.scaling(), now));
-        status.setQuorumLoss(plan.recovery()
+                before(pool).map(reported -> reported.autoscaling).orElse(null));
+        status.regions = RegionStatusOf.entries(observed, outcome.regions());
+        status.cells = plan.scaling().cells();
+        status.membership = plan.change().status();
+        status.scaling = scalingProgress(pool, plan.scaling(), now);
+        status.quorumLoss = plan.recovery()
                 .loss()
                 .map(loss -> QuorumLossStatusOf.compute(observed, loss))
-                .orElse(null));
-        status.setPoisonEntries(PoisonEntryStatusOf.compute(plan.poisonEntries()));
+                .orElse(null);
+        status.poisonEntries = PoisonEntryStatusOf.compute(plan.poisonEntries());
         IntegrityReports integrity = IntegrityReports.of(observed);
-        status.setIntegrity(IntegrityStatusOf.compute(observed, integrity, status.getPoolID(), now));
-        status.setRecoveryEpoch(
-                plan.recovery().epoch() == 0 ? null : plan.recovery().epoch());
-        status.setStorage(storage(plan.volumes()));
+        status.integrity = IntegrityStatusOf.compute(observed, integrity, status.poolID, now);
+        status.recoveryEpoch =
+                plan.recovery().epoch() == 0 ? null : plan.recovery().epoch();
+        status.storage = storage(plan.volumes());
         // Keeps the last known value while no member responds.
-        status.setVersion(version(observed)
-                .or(() -> before(pool).map(StoragePoolStatus::getVersion))
-                .orElse(null));
-        status.setSelector(selector(pool));
-        status.setMembers(Member.of(pool, plan.scaling().cells()).size());
-        status.setReplicationGroups(observed.replicationGroups());
-        status.setInitialReplicationGroups(status.getPoolID() == null ? null : InitialGroupCount.of(pool));
-        status.setGroupsWithLeader(observed.groupsWithLeader());
+        status.version = version(observed)
+                .or(() -> before(pool).map(reported -> reported.version))
+                .orElse(null);
+        status.selector = selector(pool);
+        status.members = Member.of(pool, plan.scaling().cells()).size();
+        status.replicationGroups = observed.replicationGroups();
+        status.initialReplicationGroups = status.poolID == null ? null : InitialGroupCount.of(pool);
+        status.groupsWithLeader = observed.groupsWithLeader();
         PoolShape shape = PoolShape.of(pool);
-        status.setZoneNames(String.join(",", PoolShape.namesOf(shape.zones())));
-        status.setZones(
-                shape.runningZones().stream().map(zone -> zone(observed, zone)).toList());
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
-        status.setObservedGeneration(pool.getMetadata().getGeneration());
+        status.zoneNames = String.join(",", PoolShape.namesOf(shape.zones()));
+        status.zones =
+                shape.runningZones().stream().map(zone -> zone(observed, zone)).toList();
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(pool);
+        status.observedGeneration = pool.getMetadata().getGeneration();
         List<Fact> facts = facts(observed, plan, outcome, transferLeadership, now);
         new GrowthBlockedFact(observed, plan, conditionsBefore(pool), now)
                 .compute(outcome)
                 .ifPresent(facts::add);
-        facts.addAll(AccessStatusOf.facts(pool, status.getAccess(), outcome.access()));
-        RegionStatusOf.fact(pool, status.getRegions(), outcome.regions()).ifPresent(facts::add);
+        facts.addAll(AccessStatusOf.facts(pool, status.access, outcome.access()));
+        RegionStatusOf.fact(pool, status.regions, outcome.regions()).ifPresent(facts::add);
         facts.addAll(IntegrityFacts.ofPool(observed, integrity, status, now));
         facts.replaceAll(fact -> AllMembersCondition.require(fact, observed, conditionsBefore(pool)));
-        status.setConditions(Conditions.merge(
-                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
+        status.conditions = Conditions.merge(
+                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now);
         return status;
     }
 
@@ -127,16 +127,16 @@ public final class PoolStatusOf {
         String message = "The volumes show a change of members in progress, which the pool continues.";
         StoragePoolStatus status =
                 notStarted(pool, Fact.isTrue(ConditionType.RECONCILING, ConditionReason.STARTING, message), now);
-        status.setFormed(true);
-        status.setPoolID(recorded.poolID());
-        status.setCells(recorded.cells());
-        status.setMembership(recorded.membership());
+        status.formed = true;
+        status.poolID = recorded.poolID();
+        status.cells = recorded.cells();
+        status.membership = recorded.membership();
         return status;
     }
 
     private static StoragePoolStatus notStarted(StoragePool pool, Fact cause, Instant now) {
         StoragePoolStatus status = copy(pool);
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(pool));
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(pool);
         List<Fact> facts = List.of(Fact.isFalse(ConditionType.READY, cause.reason(), cause.message()), cause);
         return StatusCopy.complete(status, pool, Conditions::merge, facts, now);
     }
@@ -145,8 +145,8 @@ public final class PoolStatusOf {
     public static StoragePoolStatus blocked(StoragePool pool, ConditionReason reason, String message, Instant now) {
         StoragePoolStatus status = copy(pool);
         List<Fact> facts = List.of(Fact.isTrue(ConditionType.STALLED, reason, message));
-        status.setConditions(Conditions.amend(
-                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
+        status.conditions = Conditions.amend(
+                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now);
         return status;
     }
 
@@ -161,8 +161,8 @@ public final class PoolStatusOf {
         List<Fact> facts = List.of(
                 Fact.isUnknown(ConditionType.READY, ConditionReason.RECONCILE_ERROR, message),
                 Fact.isTrue(ConditionType.RECONCILING, ConditionReason.RECONCILE_ERROR, message));
-        status.setConditions(Conditions.amendAfterError(
-                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now));
+        status.conditions = Conditions.amendAfterError(
+                conditionsBefore(pool), facts, pool.getMetadata().getGeneration(), now);
         return status;
     }
 
@@ -363,7 +363,7 @@ public final class PoolStatusOf {
     }
 
     private static String scaling(ObservedPool observed, PoolPlan plan) {
-        int wanted = observed.pool().getSpec().getCells();
+        int wanted = observed.pool().getSpec().cells;
         if (wanted < plan.scaling().cells() && !observed.damagedMembers().isEmpty()) {
             return "The pool is scaling in." + awaitedRepairs(observed);
         }
@@ -459,8 +459,7 @@ public final class PoolStatusOf {
         if (left == 0) {
             return null;
         }
-        PoolScalingStatus before =
-                pool.getStatus() == null ? null : pool.getStatus().getScaling();
+        PoolScalingStatus before = pool.getStatus() == null ? null : pool.getStatus().scaling;
         if (before == null || before.groupsToMove() == null || before.groupsToMove() < left) {
             return new PoolScalingStatus(
                     left, left, now.truncatedTo(ChronoUnit.SECONDS).toString(), null);

@@ -47,7 +47,7 @@ public final class RecoveryStatusOf {
         ContinuousBackupsStatus now = new ContinuousBackupsStatus(
                 StatusTimes.text(known.earliest()), StatusTimes.text(known.latest()), known.recoveryPeriodInDays());
         return Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getContinuousBackups)
+                .map(status -> status.continuousBackups)
                 .filter(before -> isClose(before, now))
                 .orElse(now);
     }
@@ -81,7 +81,7 @@ public final class RecoveryStatusOf {
     static Optional<Fact> available(Table table, TableState state, Instant now) {
         TableState.ContinuousBackups known = state.continuousBackups();
         if (known == null || !known.enabled()) {
-            return Optional.ofNullable(table.getSpec().getContinuousBackups())
+            return Optional.ofNullable(table.getSpec().continuousBackups)
                     .filter(wanted -> Boolean.TRUE.equals(wanted.pointInTimeRecoveryEnabled()))
                     .map(wanted -> Fact.isFalse(
                             ConditionType.RECOVERY_AVAILABLE,
@@ -136,8 +136,8 @@ public final class RecoveryStatusOf {
                     restore.sourceTableArn());
         }
         return Optional.ofNullable(table.getStatus())
-                .filter(status -> state.id().equals(status.getTableID()))
-                .map(TableStatus::getRestoreSummary)
+                .filter(status -> state.id().equals(status.tableID))
+                .map(status -> status.restoreSummary)
                 .map(before -> new RestoreSummary(
                         100, before.restoreDateTime(), false, before.sourceBackupARN(), before.sourceTableARN()))
                 .orElse(null);
@@ -198,9 +198,9 @@ public final class RecoveryStatusOf {
      */
     public static boolean isWindowChangeLikely(TableStatus status, Optional<StoragePool> pool, Instant now) {
         Optional<String> switched =
-                Optional.ofNullable(status.getRestoreInPlace()).map(RestoreInPlaceStatus::switchDateTime);
+                Optional.ofNullable(status.restoreInPlace).map(RestoreInPlaceStatus::switchDateTime);
         Optional<String> recovered = pool.map(found -> found.getStatus())
-                .filter(known -> known.getRecoveryEpoch() != null)
+                .filter(known -> known.recoveryEpoch != null)
                 .flatMap(known -> ResourceStatus.conditionOf(known, ConditionType.READY))
                 .map(Condition::getLastTransitionTime);
         return Stream.concat(switched.stream(), recovered.stream())

@@ -46,15 +46,15 @@ public final class RestoreStatusOf {
         } else {
             boolean accepted = observed.origin().orElse(null) instanceof RestoreOrigin.Known
                     && response.orElse(null) instanceof NodeResponse.Ok;
-            status.setRestoreInPlace(describe(table, state.get().restoreInPlace(), accepted));
-            Optional<Fact> restored = restored(observed, state.get(), status.getRestoreInPlace(), response);
+            status.restoreInPlace = describe(table, state.get().restoreInPlace(), accepted);
+            Optional<Fact> restored = restored(observed, state.get(), status.restoreInPlace, response);
             restored.ifPresent(facts::add);
             if (ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty()) {
                 reconciling(restored, state.get().restoreInPlace().last()).ifPresent(facts::add);
             }
         }
-        status.setConditions(Conditions.add(
-                status.getConditions(), before, facts, table.getMetadata().getGeneration(), now));
+        status.conditions = Conditions.add(
+                status.conditions, before, facts, table.getMetadata().getGeneration(), now);
     }
 
     /** @param accepted whether the pool has just confirmed that it restores from the source in the spec */
@@ -80,14 +80,14 @@ public final class RestoreStatusOf {
     }
 
     private static Optional<RestoreSource> requestedSource(Table table, String tableId) {
-        return Optional.ofNullable(table.getSpec().getRestoreInPlace())
+        return Optional.ofNullable(table.getSpec().restoreInPlace)
                 .filter(request -> tableId.equals(request.tableID()))
                 .map(RestoreInPlace::from);
     }
 
     private static Optional<RestoreSource> recordedSource(Table table, String tableId) {
         return Optional.ofNullable(table.getStatus())
-                .map(TableStatus::getRestoreInPlace)
+                .map(status -> status.restoreInPlace)
                 .filter(recorded -> tableId.equals(recorded.tableID()))
                 .map(RestoreInPlaceStatus::from);
     }
@@ -97,7 +97,7 @@ public final class RestoreStatusOf {
             TableState state,
             RestoreInPlaceStatus described,
             Optional<NodeResponse<TableState>> response) {
-        RestoreInPlace request = observed.table().getSpec().getRestoreInPlace();
+        RestoreInPlace request = observed.table().getSpec().restoreInPlace;
         Staged staged = state.restoreInPlace().staged();
         Last last = state.restoreInPlace().last();
         if (staged != null) {
@@ -196,14 +196,14 @@ public final class RestoreStatusOf {
     /** The {@code restoreFrom} that was in the spec when the operator first saw the table being loaded; or null. */
     static RestoreSource restoredFrom(Table table, TableState state) {
         return Optional.ofNullable(table.getStatus())
-                .filter(status -> status.getTableID() != null && state.hasOrReplaces(status.getTableID()))
-                .map(TableStatus::getRestoredFrom)
-                .orElse(state.restore() == null ? null : table.getSpec().getRestoreFrom());
+                .filter(status -> status.tableID != null && state.hasOrReplaces(status.tableID))
+                .map(status -> status.restoredFrom)
+                .orElse(state.restore() == null ? null : table.getSpec().restoreFrom);
     }
 
     /** Warns of a {@code restoreFrom} other than the one that the table was created with. */
     static Optional<Advice> ignoredRestoreFrom(Table table, TableState state) {
-        return Optional.ofNullable(table.getSpec().getRestoreFrom())
+        return Optional.ofNullable(table.getSpec().restoreFrom)
                 .filter(source -> !source.equals(restoredFrom(table, state)))
                 .map(source -> new Advice(
                         ConditionReason.RESTORE_FROM_IGNORED,

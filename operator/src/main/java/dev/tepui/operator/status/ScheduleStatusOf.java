@@ -28,22 +28,22 @@ public final class ScheduleStatusOf {
 
     public static BackupScheduleStatus compute(ObservedSchedule observed, SchedulePlan plan, Instant now) {
         BackupScheduleStatus status = copy(observed.previousStatus());
-        plan.made().ifPresent(time -> status.setLastScheduleDateTime(time.toString()));
-        status.setNextScheduleDateTime(plan.next().map(Instant::toString).orElse(null));
+        plan.made().ifPresent(time -> status.lastScheduleDateTime = time.toString());
+        status.nextScheduleDateTime = plan.next().map(Instant::toString).orElse(null);
         SchedulePlan.newestAvailable(observed.backups()).ifPresent(newest -> {
-            status.setLastBackup(newest.getMetadata().getName());
-            status.setLastBackupDateTime(newest.getStatus().getBackupDateTime());
+            status.lastBackup = newest.getMetadata().getName();
+            status.lastBackupDateTime = newest.getStatus().backupDateTime;
         });
         if (plan.proof() instanceof VerificationPlan.Done done) {
-            status.setLastProofBackup(done.backup());
+            status.lastProofBackup = done.backup();
             if (done.isVerified()) {
-                status.setLastVerifiedBackup(done.backup());
-                status.setLastVerifiedDateTime(
-                        now.truncatedTo(ChronoUnit.SECONDS).toString());
+                status.lastVerifiedBackup = done.backup();
+                status.lastVerifiedDateTime =
+                        now.truncatedTo(ChronoUnit.SECONDS).toString();
             }
         }
         if (plan.proof() instanceof VerificationPlan.Failed failed) {
-            status.setLastProofBackup(failed.backup());
+            status.lastProofBackup = failed.backup();
         }
         List<Fact> facts = new ArrayList<>(List.of(ready(observed)));
         verified(observed, plan.proof()).ifPresent(facts::add);
@@ -53,7 +53,7 @@ public final class ScheduleStatusOf {
     /** The status of a schedule that is invalid. */
     public static BackupScheduleStatus invalid(ObservedSchedule observed, String message, Instant now) {
         BackupScheduleStatus status = copy(observed.previousStatus());
-        status.setNextScheduleDateTime(null);
+        status.nextScheduleDateTime = null;
         List<Fact> facts = List.of(
                 Fact.isFalse(ConditionType.READY, ConditionReason.INVALID_SCHEDULE, message),
                 Fact.isTrue(ConditionType.STALLED, ConditionReason.INVALID_SCHEDULE, message));
@@ -80,7 +80,7 @@ public final class ScheduleStatusOf {
 
     /** Depends only on the latest backup. */
     private static Fact ready(ObservedSchedule observed) {
-        if (Boolean.TRUE.equals(observed.schedule().getSpec().getSuspend())) {
+        if (Boolean.TRUE.equals(observed.schedule().getSpec().suspend)) {
             return Fact.isTrue(
                     ConditionType.READY,
                     ConditionReason.SUSPENDED,
@@ -104,7 +104,7 @@ public final class ScheduleStatusOf {
     }
 
     private static Optional<Fact> verified(ObservedSchedule observed, VerificationPlan proof) {
-        if (!Boolean.TRUE.equals(observed.schedule().getSpec().getVerify())) {
+        if (!Boolean.TRUE.equals(observed.schedule().getSpec().verify)) {
             return Optional.empty();
         }
         // The previous result stands until the next verification ends.
@@ -142,7 +142,7 @@ public final class ScheduleStatusOf {
             StatusCopy.Update update,
             List<Fact> facts,
             Instant now) {
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(schedule));
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(schedule);
         return StatusCopy.complete(status, schedule, update, facts, now);
     }
 

@@ -99,7 +99,7 @@ final class ServingFact {
     static Fact allowingFirstElection(Fact found, StoragePool pool, Instant now) {
         boolean isBootstrapping = mayBeElection(found)
                 && pool.getStatus() != null
-                && Conditions.factOf(pool.getStatus().getConditions(), ConditionType.READY)
+                && Conditions.factOf(pool.getStatus().conditions, ConditionType.READY)
                         .filter(before -> before.reason() == ConditionReason.FORMING)
                         .isPresent()
                 && Instant.parse(pool.getMetadata().getCreationTimestamp())

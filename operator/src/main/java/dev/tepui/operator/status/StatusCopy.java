@@ -30,8 +30,8 @@ final class StatusCopy {
     static <S extends ResourceStatus> S complete(
             S copy, HasMetadata resource, Update update, List<Fact> facts, Instant now) {
         Long generation = resource.getMetadata().getGeneration();
-        copy.setObservedGeneration(generation);
-        copy.setConditions(update.apply(ResourceStatus.conditionsOf(copy), facts, generation, now));
+        copy.observedGeneration = generation;
+        copy.conditions = update.apply(ResourceStatus.conditionsOf(copy), facts, generation, now);
         return copy;
     }
 
@@ -39,8 +39,7 @@ final class StatusCopy {
     static <S extends ResourceStatus> S paused(S copy, Instant now) {
         List<Fact> facts =
                 List.of(Fact.isTrue(ConditionType.PAUSED, ConditionReason.PAUSED_BY_ANNOTATION, Fact.PAUSED));
-        copy.setConditions(
-                Conditions.amend(ResourceStatus.conditionsOf(copy), facts, copy.getObservedGeneration(), now));
+        copy.conditions = Conditions.amend(ResourceStatus.conditionsOf(copy), facts, copy.observedGeneration, now);
         return copy;
     }
 }

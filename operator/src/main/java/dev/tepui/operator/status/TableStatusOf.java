@@ -51,24 +51,24 @@ public final class TableStatusOf {
         Optional<TableState> state = state(plan, declared);
         TableStatus status = copy(table);
         Tenancy tenancy = Tenancy.of(table);
-        if (observed.pool().isPresent() || status.getTableID() == null || status.getPool() == null) {
-            status.setPool(tenancy.poolName());
+        if (observed.pool().isPresent() || status.tableID == null || status.pool == null) {
+            status.pool = tenancy.poolName();
         }
         state.ifPresent(known -> {
             describe(status, known, observed);
-            status.setReplicas(ReplicaStatusOf.entries(known, now));
-            status.setGlobalTableVersion(known.replicas().isEmpty() ? null : GLOBAL_TABLE_VERSION);
+            status.replicas = ReplicaStatusOf.entries(known, now);
+            status.globalTableVersion = known.replicas().isEmpty() ? null : GLOBAL_TABLE_VERSION;
         });
         // The table may have been lost with its pool's volumes.
         boolean isMissing = state.isEmpty()
                 && observed.inPool()
                         .filter(NodeResponse.NotFound.class::isInstance)
                         .isPresent();
-        if (status.getTableStatus() == null || isMissing) {
-            status.setTableStatus(CREATING);
+        if (status.tableStatus == null || isMissing) {
+            status.tableStatus = CREATING;
         }
         if (isMissing) {
-            status.setMigration(null);
+            status.migration = null;
         }
         List<Fact> facts = new ArrayList<>(facts(observed, plan, declared));
         recoveryFact(table, state, now).ifPresent(facts::add);
@@ -98,7 +98,7 @@ public final class TableStatusOf {
         EncryptionFact.advice(observed).ifPresent(all::add);
         state.map(TableStatusOf::policyAdvice).ifPresent(all::addAll);
         advisory(all).ifPresent(facts::add);
-        status.setLastHandledReconcileAt(Annotations.reconcileRequestedAt(table));
+        status.lastHandledReconcileAt = Annotations.reconcileRequestedAt(table);
         return StatusCopy.complete(status, table, Conditions::merge, facts, now);
     }
 
@@ -108,7 +108,7 @@ public final class TableStatusOf {
         if (state.isPresent()) {
             UsedAttributes.of(state.get().definition())
                     .forEach(name -> applicable.remove(EffectiveDefinition.unusedAttribute(name)));
-        } else if (table.getStatus() != null && table.getStatus().getTableID() != null) {
+        } else if (table.getStatus() != null && table.getStatus().tableID != null) {
             applicable.removeIf(warning -> warning.reason() == ConditionReason.UNUSED_ATTRIBUTE_DEFINITION);
         }
         return applicable;
@@ -157,7 +157,7 @@ public final class TableStatusOf {
     /** The status of a table that is being deleted. */
     public static TableStatus deleting(Table table, ConditionReason reason, String message, Instant now) {
         TableStatus status = copy(table);
-        status.setTableStatus(TableState.DELETING);
+        status.tableStatus = TableState.DELETING;
         return StatusCopy.complete(
                 status, table, Conditions::merge, Fact.ofProgress(Fact.Truth.FALSE, reason, message), now);
     }
@@ -166,7 +166,7 @@ public final class TableStatusOf {
     public static TableStatus draining(Table table, TableState state, Optional<String> rejection, Instant now) {
         TableStatus status =
                 deleting(table, ConditionReason.DRAINING_SINKS, SinkStatusOf.draining(state, rejection), now);
-        status.setStreamSinks(SinkStatusOf.entries(state));
+        status.streamSinks = SinkStatusOf.entries(state);
         return status;
     }
 
@@ -361,30 +361,30 @@ public final class TableStatusOf {
     }
 
     private static void describe(TableStatus status, TableState state, ObservedTable observed) {
-        status.setTableStatus(state.status());
-        status.setResourcePolicy(TableFromCreateTable.spec(state.definition()).getResourcePolicy());
-        status.setRestoreSummary(RecoveryStatusOf.restoreSummary(observed.table(), state));
-        status.setContinuousBackups(RecoveryStatusOf.continuousBackups(observed.table(), state));
-        status.setRestoredFrom(RestoreStatusOf.restoredFrom(observed.table(), state));
-        status.setTableID(state.id());
-        status.setPoolID(observed.pool().orElseThrow().getStatus().getPoolID());
-        status.setItemCount(state.itemCount());
-        status.setTableSizeBytes(state.sizeBytes());
-        status.setTenant(QuotaStatusOf.usage(state));
-        status.setLatestStreamARN(state.latestStreamArn());
-        status.setLatestStreamLabel(state.latestStreamLabel());
+        status.tableStatus = state.status();
+        status.resourcePolicy = TableFromCreateTable.spec(state.definition()).resourcePolicy;
+        status.restoreSummary = RecoveryStatusOf.restoreSummary(observed.table(), state);
+        status.continuousBackups = RecoveryStatusOf.continuousBackups(observed.table(), state);
+        status.restoredFrom = RestoreStatusOf.restoredFrom(observed.table(), state);
+        status.tableID = state.id();
+        status.poolID = observed.pool().orElseThrow().getStatus().poolID;
+        status.itemCount = state.itemCount();
+        status.tableSizeBytes = state.sizeBytes();
+        status.tenant = QuotaStatusOf.usage(state);
+        status.latestStreamARN = state.latestStreamArn();
+        status.latestStreamLabel = state.latestStreamLabel();
         IndexDescriptions indexes = new IndexDescriptions(observed.table(), state);
-        status.setProvisionedThroughput(IndexDescriptions.capacity(
-                TableFromCreateTable.spec(state.definition()).getProvisionedThroughput()));
-        status.setGlobalSecondaryIndexesDescriptions(indexes.global());
-        status.setVectorIndexesDescriptions(indexes.vectors());
-        status.setTimeToLive(timeToLive(state.timeToLive()));
-        status.setStreamSinks(SinkStatusOf.entries(state));
-        status.setMigration(MigrationStatusOf.describe(state));
-        status.setCreationDateTime(
-                Instant.ofEpochSecond((long) state.createdAt()).toString());
-        String region = observed.pool().map(pool -> pool.getSpec().getRegion()).orElse("");
-        status.setAckResourceMetadata(metadata(state.arn(), region));
+        status.provisionedThroughput =
+                IndexDescriptions.capacity(TableFromCreateTable.spec(state.definition()).provisionedThroughput);
+        status.globalSecondaryIndexesDescriptions = indexes.global();
+        status.vectorIndexesDescriptions = indexes.vectors();
+        status.timeToLive = timeToLive(state.timeToLive());
+        status.streamSinks = SinkStatusOf.entries(state);
+        status.migration = MigrationStatusOf.describe(state);
+        status.creationDateTime =
+                Instant.ofEpochSecond((long) state.createdAt()).toString();
+        String region = observed.pool().map(pool -> pool.getSpec().region).orElse("");
+        status.ackResourceMetadata = metadata(state.arn(), region);
     }
 
     private static TimeToLiveStatus timeToLive(TableState.TimeToLive stateOrNull) {

@@ -19,7 +19,7 @@ public final class UnclaimedTables {
     public static Optional<Notice> notice(Tenancy tenancy, List<TableState> tables, List<Table> resources) {
         Set<String> claimed = resources.stream()
                 .filter(table -> Tenancy.of(table).equals(tenancy))
-                .map(table -> table.getSpec().getTableName())
+                .map(table -> table.getSpec().tableName)
                 .collect(Collectors.toSet());
         List<String> names = tables.stream()
                 .filter(table -> !table.isDeleting() && !claimed.contains(table.name()))

@@ -74,11 +74,11 @@ public final class VolumeProtectionFact {
 
     /** Adds the fact to the new status of a pool. */
     public static void addTo(StoragePoolStatus status, Fact fact, StoragePool pool, Instant now) {
-        status.setConditions(Conditions.add(
-                status.getConditions(),
-                pool.getStatus().getConditions(),
+        status.conditions = Conditions.add(
+                status.conditions,
+                pool.getStatus().conditions,
                 List.of(fact),
                 pool.getMetadata().getGeneration(),
-                now));
+                now);
     }
 }

@@ -68,7 +68,7 @@ public class GlobalTableReconciler implements Reconciler<GlobalTable> {
             return UpdateControl.<GlobalTable>noUpdate().rescheduleAfter(settings.refresh());
         }
         String namespace = global.getMetadata().getNamespace();
-        String tableName = global.getSpec().getGlobalTableName();
+        String tableName = global.getSpec().globalTableName;
         Optional<Table> table = tables.find(namespace, tableName);
         Optional<GlobalTable> counts =
                 DesiredRegions.of(tableName, context.getPrimaryCache().list(namespace));

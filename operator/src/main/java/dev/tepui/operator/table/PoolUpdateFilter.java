@@ -36,8 +36,8 @@ public final class PoolUpdateFilter implements OnUpdateFilter<StoragePool> {
             boolean serves = ResourceStatus.isTrue(status, ConditionType.READY);
             return new Reported(
                     pool.getMetadata().getGeneration(),
-                    status.getFormed(),
-                    status.getCells(),
+                    status.formed,
+                    status.cells,
                     ready.map(Condition::getStatus).orElse(null),
                     serves ? null : ready.map(Condition::getMessage).orElse(null),
                     Member.haveSupportedVersion(pool),

@@ -355,7 +355,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
             return WHILE_WAITING;
         }
         if (ResourceStatus.conditionOf(status, ConditionType.RECONCILING).isEmpty()) {
-            boolean changing = Optional.ofNullable(status.getTimeToLive())
+            boolean changing = Optional.ofNullable(status.timeToLive)
                     .filter(timeToLive -> UNSETTLED.contains(timeToLive.status()))
                     .isPresent();
             return changing || isJoining(status) ? WHILE_WAITING : settings.refresh();
@@ -384,9 +384,7 @@ public class TableReconciler implements Reconciler<Table>, Cleaner<Table> {
         return context.getPrimaryCache()
                 .list(
                         global.getMetadata().getNamespace(),
-                        table -> global.getSpec()
-                                .getGlobalTableName()
-                                .equals(table.getSpec().getTableName()))
+                        table -> global.getSpec().globalTableName.equals(table.getSpec().tableName))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
     }

@@ -42,8 +42,8 @@ class ClientSecretTest {
         pool.getMetadata().setNamespace("shop");
         pool.getMetadata().setName("default");
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setRegion("us-east-1");
-        spec.setTls(new PoolTls(true, null, null, plainPort));
+        spec.region = "us-east-1";
+        spec.tls = new PoolTls(true, null, null, plainPort);
         pool.setSpec(spec);
         return pool;
     }

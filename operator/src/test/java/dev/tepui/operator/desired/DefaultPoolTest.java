@@ -40,7 +40,7 @@ class DefaultPoolTest {
     void shouldExpandVolumesToWhatTheMemoryServes() {
         assertThat(List.of("512Mi", "1Gi", "2Gi", "4Gi"))
                 .extracting(memory -> selfManaged("{\"resources\": {\"limits\": {\"memory\": \"" + memory + "\"}}}", 3)
-                        .getStorage()
+                        .storage
                         .growth()
                         .limit()
                         .toString())
@@ -51,17 +51,17 @@ class DefaultPoolTest {
     void shouldManageItselfByDefault() {
         StoragePoolSpec spec = selfManaged("{}", 3);
 
-        assertThat(spec.getStorage().growth()).isEqualTo(new PoolStorageGrowth(new Quantity("100Gi"), 60, 50));
-        assertThat(spec.getStorage().whenScaled()).isEqualTo("Delete");
-        assertThat(spec.getAutoscaling()).isEqualTo(new PoolAutoscaling(1, 8, true, null));
-        assertThat(spec.getRegion()).isEqualTo("eu-west-1");
+        assertThat(spec.storage.growth()).isEqualTo(new PoolStorageGrowth(new Quantity("100Gi"), 60, 50));
+        assertThat(spec.storage.whenScaled()).isEqualTo("Delete");
+        assertThat(spec.autoscaling).isEqualTo(new PoolAutoscaling(1, 8, true, null));
+        assertThat(spec.region).isEqualTo("eu-west-1");
     }
 
     @Test
     void shouldAwaitNodesOnlyIfTheOperatorChoseOneMember() {
-        assertThat(selfManaged("{}", 2).getAutoscaling().zones()).isEqualTo(3);
+        assertThat(selfManaged("{}", 2).autoscaling.zones()).isEqualTo(3);
         assertThat(selfManaged("{\"zones\": [{\"name\": \"a\", \"nodeSelector\": {}}]}", 2)
-                        .getAutoscaling()
+                        .autoscaling
                         .zones())
                 .isNull();
     }
@@ -72,11 +72,11 @@ class DefaultPoolTest {
                 selfManaged("{\"cells\": 10, \"region\": \"us-east-1\", \"storage\": {\"whenScaled\": \"Retain\"}}", 3);
         StoragePoolSpec own = selfManaged("{\"autoscaling\": {\"minCells\": 2, \"maxCells\": 3}}", 1);
 
-        assertThat(spec.getAutoscaling()).isEqualTo(new PoolAutoscaling(10, 10, true, null));
-        assertThat(spec.getRegion()).isEqualTo("us-east-1");
-        assertThat(spec.getStorage().whenScaled()).isEqualTo("Retain");
-        assertThat(own.getAutoscaling()).isEqualTo(new PoolAutoscaling(2, 3, null, null));
-        assertThat(own.getStorage().growth()).isNull();
+        assertThat(spec.autoscaling).isEqualTo(new PoolAutoscaling(10, 10, true, null));
+        assertThat(spec.region).isEqualTo("us-east-1");
+        assertThat(spec.storage.whenScaled()).isEqualTo("Retain");
+        assertThat(own.autoscaling).isEqualTo(new PoolAutoscaling(2, 3, null, null));
+        assertThat(own.storage.growth()).isNull();
     }
 
     private static final String ALLOWED = "TEPUI_OBJECT_STORE_ALLOWED_LOCATIONS";
@@ -109,7 +109,7 @@ class DefaultPoolTest {
     void shouldAllowNoSourceAndOnlyTheOwnFolderInAPoolThatListsNone() {
         StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of(), 3);
         pool.getMetadata().setName("orders");
-        pool.getSpec().setObjectStore(store("s3: {bucket: shared}"));
+        pool.getSpec().objectStore = store("s3: {bucket: shared}");
 
         assertThat(AllowedAccess.of(pool).environment())
                 .containsOnly(entry(ALLOWED, "shared/shop.orders"), entry("TEPUI_ALLOWED_MIGRATION_SOURCES", "none"));
@@ -118,9 +118,8 @@ class DefaultPoolTest {
     @Test
     void shouldPassTheArchiveIntervalOfTheTemplateToTheMembers() {
         StoragePool pool = DefaultPool.of("shop", new StoragePoolSpec(), List.of(), 3);
-        pool.getSpec()
-                .setObjectStore(
-                        ObjectStoreAccess.confined(store("s3: {bucket: shared}\narchiveIntervalSeconds: 10"), "shop"));
+        pool.getSpec().objectStore =
+                ObjectStoreAccess.confined(store("s3: {bucket: shared}\narchiveIntervalSeconds: 10"), "shop");
 
         assertThat(ObjectStoreAccess.environment(pool)).containsEntry("TEPUI_ARCHIVE_SECONDS", "10");
     }
@@ -151,9 +150,9 @@ class DefaultPoolTest {
         StoragePoolSpec spec =
                 DefaultPool.of("shop", template, List.of("x", "y", "z"), 3).getSpec();
 
-        assertThat(spec.getTls().enabled()).isTrue();
-        assertThat(spec.getZones()).hasSize(3);
-        assertThat(spec.getObjectStore().allowedLocations()).containsExactly("own/shop.default");
+        assertThat(spec.tls.enabled()).isTrue();
+        assertThat(spec.zones).hasSize(3);
+        assertThat(spec.objectStore.allowedLocations()).containsExactly("own/shop.default");
     }
 
     @Test
@@ -171,11 +170,9 @@ class DefaultPoolTest {
         StoragePoolSpec spec =
                 DefaultPool.of("shop", template, List.of("x", "y"), 3).getSpec();
 
-        assertThat(spec.getZones())
-                .hasSize(3)
-                .allMatch(zone -> zone.nodeSelector().isEmpty());
-        assertThat(spec.getPodTemplate().spec().priorityClassName()).isEqualTo("high");
-        assertThat(spec.getPodTemplate().spec().topologySpreadConstraints())
+        assertThat(spec.zones).hasSize(3).allMatch(zone -> zone.nodeSelector().isEmpty());
+        assertThat(spec.podTemplate.spec().priorityClassName()).isEqualTo("high");
+        assertThat(spec.podTemplate.spec().topologySpreadConstraints())
                 .singleElement()
                 .satisfies(rule -> {
                     assertThat(rule.getTopologyKey()).isEqualTo("kubernetes.io/hostname");
@@ -191,8 +188,8 @@ class DefaultPoolTest {
                   {"topologyKey": "kubernetes.io/hostname", "maxSkew": 2, "whenUnsatisfiable": "DoNotSchedule"}]}}}
                 """, List.of(), null);
 
-        assertThat(DefaultPool.of("shop", template, List.of(), 3).getSpec().getPodTemplate())
-                .isEqualTo(template.getPodTemplate());
+        assertThat(DefaultPool.of("shop", template, List.of(), 3).getSpec().podTemplate)
+                .isEqualTo(template.podTemplate);
     }
 
     @Test
@@ -200,7 +197,7 @@ class DefaultPoolTest {
         StoragePoolSpec spec = DefaultPool.of("shop", new StoragePoolSpec(), List.of("x", "y"), 2)
                 .getSpec();
 
-        assertThat(spec.getZones()).containsExactly(new PoolZone("a", Map.of()));
-        assertThat(spec.getPodTemplate()).isNull();
+        assertThat(spec.zones).containsExactly(new PoolZone("a", Map.of()));
+        assertThat(spec.podTemplate).isNull();
     }
 }

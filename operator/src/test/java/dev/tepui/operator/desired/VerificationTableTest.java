@@ -19,8 +19,8 @@ class VerificationTableTest {
         schedule.setSpec(new BackupScheduleSpec());
         Table original = new Table();
         original.setSpec(new TableSpec());
-        original.getSpec().setKeySchema(List.of());
-        original.getSpec().setAttributeDefinitions(List.of());
+        original.getSpec().keySchema = List.of();
+        original.getSpec().attributeDefinitions = List.of();
 
         Table proof = VerificationTable.of(schedule, "nightly-20261123-0230", original);
         assertThat(VerificationTable.isOf(schedule, proof)).isTrue();

@@ -36,7 +36,7 @@ class GlobalTableGoldenTest {
         Optional<Table> table = files.optionalInput("table", Table.class);
 
         GlobalTableStatus status = GlobalTableStatusOf.compute(
-                global, table, DesiredRegions.of(global.getSpec().getGlobalTableName(), all.stream()), NOW);
+                global, table, DesiredRegions.of(global.getSpec().globalTableName, all.stream()), NOW);
 
         Map<String, Object> outputs =
                 new TreeMap<>(Map.of("status", status, "events", Notice.between(global.getStatus(), status)));

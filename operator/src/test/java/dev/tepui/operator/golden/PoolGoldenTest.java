@@ -141,7 +141,7 @@ class PoolGoldenTest {
                 PoolVolumes.NONE,
                 List.of(),
                 ObservedGrowth.NONE);
-        List<PoolLoad> loads = pool.getSpec().getAutoscaling() == null ? List.of() : List.of(PoolLoad.of(polled, NOW));
+        List<PoolLoad> loads = pool.getSpec().autoscaling == null ? List.of() : List.of(PoolLoad.of(polled, NOW));
         return polled.with(loads, ObservedGrowth.NONE);
     }
 

@@ -27,7 +27,7 @@ class ScaleSelectorTest {
                 .map(file -> GoldenFiles.read(file, StatefulSet.class));
         assertThat(zones.filter(zone -> isSelected(zone.getSpec().getTemplate())))
                 .singleElement()
-                .satisfies(zone -> assertThat(zone.getSpec().getReplicas()).isEqualTo(status.getCells()));
+                .satisfies(zone -> assertThat(zone.getSpec().getReplicas()).isEqualTo(status.cells));
     }
 
     @Test
@@ -43,7 +43,7 @@ class ScaleSelectorTest {
 
     private static boolean isSelected(PodTemplateSpec pods) {
         Map<String, String> labels = pods.getMetadata().getLabels();
-        return Arrays.stream(status().getSelector().split(","))
+        return Arrays.stream(status().selector.split(","))
                 .map(requirement -> requirement.split("="))
                 .allMatch(requirement -> requirement[1].equals(labels.get(requirement[0])));
     }

@@ -121,7 +121,7 @@ class TableGoldenTest {
                 && declare.table().streamSinks().isPresent()) {
             outputs.put("sinks", declare.table().streamSinks().get());
         }
-        if (plan instanceof TablePlan.Declare declare && table.getSpec().getAutoscaling() != null) {
+        if (plan instanceof TablePlan.Declare declare && table.getSpec().autoscaling != null) {
             outputs.put("autoscaling", declare.table().autoscaling().orElseThrow());
         }
         if (plan instanceof TablePlan.Declare declare

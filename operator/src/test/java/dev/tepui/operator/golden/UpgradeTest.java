@@ -136,7 +136,7 @@ class UpgradeTest {
     @Test
     void shouldNotRestartMembersWhosePoolSpecifiesItsImage() {
         StoragePool own = pool();
-        own.getSpec().setImage("registry.example.com/storage-node:0.1.0");
+        own.getSpec().image = "registry.example.com/storage-node:0.1.0";
 
         assertThat(fingerprint(own, "tepui/storage-node:0.2.0")).isEqualTo(fingerprint(own, IMAGE));
         assertThat(template(own, "tepui/storage-node:0.2.0")).isEqualTo(template(own, IMAGE));

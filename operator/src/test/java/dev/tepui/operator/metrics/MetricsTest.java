@@ -36,8 +36,8 @@ class MetricsTest {
 
     private static Table table(String ready) {
         TableStatus status = new TableStatus();
-        status.setConditions(List.of(
-                new ConditionBuilder().withType("Ready").withStatus(ready).build()));
+        status.conditions = List.of(
+                new ConditionBuilder().withType("Ready").withStatus(ready).build());
         Table table = new Table();
         table.setStatus(status);
         return table;
@@ -55,7 +55,7 @@ class MetricsTest {
         List<HasMetadata> tables = new ArrayList<>(List.of(table("True"), table("False"), new Table()));
         ResourceMetrics.register(registry, "Table", tables::stream);
         StoragePool hibernated = pool("shop", "True");
-        hibernated.getSpec().setHibernated(true);
+        hibernated.getSpec().hibernated = true;
         ResourceMetrics.register(registry, "StoragePool", () -> List.of(pool("lab", null), hibernated).stream());
         assertThat(resources("Table", "True")).isEqualTo(1);
         assertThat(resources("Table", "False")).isEqualTo(1);
@@ -75,7 +75,7 @@ class MetricsTest {
         assertThat(scrapePools()).isEqualTo(Map.of("shop/default", 1.0, "lab/default", 0.0));
 
         pools.set(0, pool("shop", "False"));
-        pools.get(1).getSpec().setHibernated(true);
+        pools.get(1).getSpec().hibernated = true;
         pools.add(pool("new", null));
         assertThat(scrapePools()).isEqualTo(Map.of("shop/default", 0.0, "new/default", 0.0));
 
@@ -86,9 +86,9 @@ class MetricsTest {
     @Test
     void shouldReportLostDataOnlyForThatReason() {
         StoragePool lost = pool("shop", "False");
-        lost.getStatus().getConditions().getFirst().setReason("DataLost");
+        lost.getStatus().conditions.getFirst().setReason("DataLost");
         StoragePool starting = pool("lab", "False");
-        starting.getStatus().getConditions().getFirst().setReason("Forming");
+        starting.getStatus().conditions.getFirst().setReason("Forming");
 
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(lost, starting, pool("new", null)));
 
@@ -99,7 +99,7 @@ class MetricsTest {
     @Test
     void shouldReportOpenPools() {
         StoragePool open = pool("shop", "True");
-        open.getSpec().setAuthentication("Observe");
+        open.getSpec().authentication = "Observe";
 
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(open, pool("new", null)));
 
@@ -126,7 +126,7 @@ class MetricsTest {
         pool.setSpec(new StoragePoolSpec());
         if (readyOrNull != null) {
             pool.setStatus(new StoragePoolStatus());
-            pool.getStatus().setConditions(table(readyOrNull).getStatus().getConditions());
+            pool.getStatus().conditions = table(readyOrNull).getStatus().conditions;
         }
         return pool;
     }
@@ -135,9 +135,9 @@ class MetricsTest {
     void shouldReportWhetherBackupsAndSchedulesAreReady() {
         Backup backup = new Backup();
         backup.setStatus(new BackupStatus());
-        backup.getStatus().setConditions(table("True").getStatus().getConditions());
+        backup.getStatus().conditions = table("True").getStatus().conditions;
         BackupSchedule schedule = schedule(null);
-        schedule.getStatus().setConditions(table("False").getStatus().getConditions());
+        schedule.getStatus().conditions = table("False").getStatus().conditions;
         ResourceMetrics.register(registry, "Backup", () -> Stream.of(backup));
         ResourceMetrics.register(registry, "BackupSchedule", () -> Stream.of(schedule));
 
@@ -156,8 +156,8 @@ class MetricsTest {
         assertThat(age("made")).isEqualTo(Duration.ofDays(3).toSeconds());
         assertThat(age("verified")).isZero();
 
-        forgotten.getSpec().setSuspend(true);
-        nightly.getSpec().setVerify(true);
+        forgotten.getSpec().suspend = true;
+        nightly.getSpec().verify = true;
         assertThat(age("made")).isEqualTo(Duration.ofMinutes(570).toSeconds());
         assertThat(age("verified"))
                 .as("never verified since its creation")
@@ -167,11 +167,10 @@ class MetricsTest {
     @Test
     void shouldCountSchedulesWhoseVerificationFailed() {
         BackupSchedule failing = schedule(null);
-        failing.getStatus()
-                .setConditions(List.of(new ConditionBuilder()
-                        .withType("BackupsVerified")
-                        .withStatus("False")
-                        .build()));
+        failing.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType("BackupsVerified")
+                .withStatus("False")
+                .build());
         BackupMetrics.registerSchedules(registry, () -> Stream.of(schedule(null), failing), Clock.systemUTC());
 
         assertThat(registry.get("tepui.operator.backup.schedules.unproved")
@@ -185,7 +184,7 @@ class MetricsTest {
         schedule.getMetadata().setCreationTimestamp("2026-11-01T12:00:00Z");
         schedule.setSpec(new BackupScheduleSpec());
         schedule.setStatus(new BackupScheduleStatus());
-        schedule.getStatus().setLastBackupDateTime(lastBackup);
+        schedule.getStatus().lastBackupDateTime = lastBackup;
         return schedule;
     }
 
@@ -200,7 +199,7 @@ class MetricsTest {
     void shouldCountBackupsByTheirStatus() {
         Backup available = new Backup();
         available.setStatus(new BackupStatus());
-        available.getStatus().setBackupStatus("AVAILABLE");
+        available.getStatus().backupStatus = "AVAILABLE";
         BackupMetrics.register(registry, () -> Stream.of(available, available, new Backup()));
 
         assertThat(registry.get("tepui.operator.backups")

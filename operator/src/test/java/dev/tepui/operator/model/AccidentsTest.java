@@ -20,7 +20,7 @@ class AccidentsTest {
     AccidentsTest() {
         cluster.volumes.retains = false;
         cluster.start("abc", 1, null);
-        cluster.edit("whenScaled", spec -> spec.setStorage(new PoolStorage(null, null, "Delete", null, null)));
+        cluster.edit("whenScaled", spec -> spec.storage = new PoolStorage(null, null, "Delete", null, null));
         replicas = cluster.members.volumesWithReplicas();
     }
 
@@ -93,10 +93,10 @@ class AccidentsTest {
 
     @Test
     void shouldDeleteTheVolumesOfARemovedCellAndZone() {
-        cluster.edit("two cells", spec -> spec.setCells(2));
+        cluster.edit("two cells", spec -> spec.cells = 2);
         cluster.converge();
 
-        cluster.edit("one cell", spec -> spec.setCells(1));
+        cluster.edit("one cell", spec -> spec.cells = 1);
         cluster.setZones("abx");
         cluster.converge();
         cluster.run(20);

@@ -34,7 +34,7 @@ class JointRestartTest {
         assertThat(remaining(DEFAULT_IMAGE)).isZero();
         cluster.converge();
         assertThat(cluster.operator.events).containsOnlyOnce(RESTARTING);
-        assertThat(cluster.pool.getStatus().getVersion().current()).isEqualTo(ModelMembers.NEWEST_VERSION);
+        assertThat(cluster.pool.getStatus().version.current()).isEqualTo(ModelMembers.NEWEST_VERSION);
         assertThat(cluster.members.volumesWithReplicas()).isEqualTo(volumes);
     }
 
@@ -59,7 +59,7 @@ class JointRestartTest {
     /** The new member can never become ready beside the others. */
     @Test
     void shouldFinishARollingUpgradeThatHasReplacedOneMember() {
-        cluster.start("abc", 1, null).edit("image", spec -> spec.setImage("new"));
+        cluster.start("abc", 1, null).edit("image", spec -> spec.image = "new");
         cluster.runUntil("a member stops", () -> remaining(DEFAULT_IMAGE) < 3);
         runAs(DEFAULT_IMAGE, 14);
         cluster.checks.isInAccident = true;
@@ -92,7 +92,7 @@ class JointRestartTest {
         runAs(DEFAULT_IMAGE, 14);
         MaintenanceWindow window =
                 Serialization.unmarshal("start: '02:00'\ndurationMinutes: 60\ntimeZone: UTC", MaintenanceWindow.class);
-        cluster.edit("window", spec -> spec.setMaintenanceWindows(List.of(window)));
+        cluster.edit("window", spec -> spec.maintenanceWindows = List.of(window));
         upgrade();
 
         cluster.run(20);
@@ -106,7 +106,7 @@ class JointRestartTest {
 
     @Test
     void shouldOnlyReportAPoolThatPinsAnUnsupportedImage() {
-        cluster.start("abc", 2, null).edit("image", spec -> spec.setImage("old"));
+        cluster.start("abc", 2, null).edit("image", spec -> spec.image = "old");
         cluster.runUntil("all members have the image", () -> remaining("old") == 6);
         cluster.converge();
         runAs("old", 14);
@@ -115,9 +115,9 @@ class JointRestartTest {
 
         cluster.annotate(Annotations.REPLACE_MEMBERS, "default-a-0");
         cluster.edit("template and cells", spec -> {
-            spec.setImagePullPolicy("Always");
-            spec.setStorage(new PoolStorage(null, null, PoolStorage.DELETE, null, null));
-            spec.setCells(1);
+            spec.imagePullPolicy = "Always";
+            spec.storage = new PoolStorage(null, null, PoolStorage.DELETE, null, null);
+            spec.cells = 1;
         });
         cluster.run(40);
 
@@ -148,7 +148,7 @@ class JointRestartTest {
         cluster.start("abc", 2, null);
         runAs(DEFAULT_IMAGE, 15);
 
-        cluster.edit("image", spec -> spec.setImage("new"));
+        cluster.edit("image", spec -> spec.image = "new");
 
         assertOrdinaryRollout();
         assertThat(remaining(DEFAULT_IMAGE)).isZero();
@@ -160,7 +160,7 @@ class JointRestartTest {
         cluster.members.poolVersion = 1;
         cluster.members.mayRaiseVersion = false;
 
-        cluster.edit("image", spec -> spec.setImage("new"));
+        cluster.edit("image", spec -> spec.image = "new");
 
         assertOrdinaryRollout();
     }
@@ -171,7 +171,7 @@ class JointRestartTest {
         cluster.members.poolVersion = 1;
         cluster.members.mayRaiseVersion = false;
 
-        cluster.edit("image", spec -> spec.setImage("new"));
+        cluster.edit("image", spec -> spec.image = "new");
 
         assertOrdinaryRollout();
     }
@@ -179,10 +179,10 @@ class JointRestartTest {
     @Test
     void shouldNotRestartASupportedPoolForOneUnsupportedMember() {
         cluster.members.releases.put("old", 14);
-        cluster.start("abc", 1, null).edit("image", spec -> spec.setImage("old"));
+        cluster.start("abc", 1, null).edit("image", spec -> spec.image = "old");
         cluster.runUntil("a member has the image", () -> remaining("old") == 1);
 
-        cluster.edit("image", spec -> spec.setImage("new"));
+        cluster.edit("image", spec -> spec.image = "new");
 
         assertOrdinaryRollout();
     }
@@ -199,7 +199,7 @@ class JointRestartTest {
 
     private void upgrade() {
         cluster.checks.isInAccident = true;
-        cluster.edit("image", spec -> spec.setImage("new"));
+        cluster.edit("image", spec -> spec.image = "new");
     }
 
     /** The number of pods with an image that are not terminating. */

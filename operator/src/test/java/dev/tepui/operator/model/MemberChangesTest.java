@@ -19,7 +19,7 @@ class MemberChangesTest {
     private final ModelCluster cluster = new ModelCluster(1);
 
     private PoolMembership membership() {
-        return cluster.pool.getStatus().getMembership();
+        return cluster.pool.getStatus().membership;
     }
 
     private void assertVolumes(String className) {
@@ -200,7 +200,7 @@ class MemberChangesTest {
 
     @Test
     void shouldKeepVolumesThatDifferedBeforeTheUpgrade() {
-        cluster.start("abc", 1, "fast").pool.getStatus().setMembership(null);
+        cluster.start("abc", 1, "fast").pool.getStatus().membership = null;
         cluster.volumes
                 .claims
                 .values()
@@ -298,7 +298,7 @@ class MemberChangesTest {
         cluster.start("abc", 1, null).setZones("abx");
         cluster.runUntilReported("Moving the replicas");
 
-        cluster.pool.getStatus().setMembership(null);
+        cluster.pool.getStatus().membership = null;
         cluster.setZones("abc");
 
         cluster.converge();

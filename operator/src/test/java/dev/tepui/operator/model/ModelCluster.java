@@ -72,8 +72,8 @@ final class ModelCluster {
     /** Applies a pool and waits until it serves. Each letter is a zone. */
     ModelCluster start(String zones, int cells, String classOrNull) {
         applyPool(new StoragePoolSpec());
-        pool.getSpec().setCells(cells);
-        pool.getSpec().setRegion("eu-central-1");
+        pool.getSpec().cells = cells;
+        pool.getSpec().region = "eu-central-1";
         setZones(zones);
         setStorage(classOrNull, "10Gi");
         runUntil(
@@ -140,22 +140,21 @@ final class ModelCluster {
     void setZones(String zones) {
         edit(
                 "zones " + zones,
-                spec -> spec.setZones(Stream.of(zones.split(""))
+                spec -> spec.zones = Stream.of(zones.split(""))
                         .map(zone -> new PoolZone(zone, null))
-                        .toList()));
+                        .toList());
     }
 
     String zones() {
-        return String.join("", PoolShape.namesOf(pool.getSpec().getZones()));
+        return String.join("", PoolShape.namesOf(pool.getSpec().zones));
     }
 
     void setStorage(String classOrNull, String size) {
-        String whenScaled = pool.getSpec().getStorage() == null
-                ? null
-                : pool.getSpec().getStorage().whenScaled();
+        String whenScaled =
+                pool.getSpec().storage == null ? null : pool.getSpec().storage.whenScaled();
         edit(
                 "storage " + classOrNull + " " + size,
-                spec -> spec.setStorage(new PoolStorage(new Quantity(size), classOrNull, whenScaled, null, null)));
+                spec -> spec.storage = new PoolStorage(new Quantity(size), classOrNull, whenScaled, null, null));
     }
 
     /** @param value null removes the annotation */
@@ -288,7 +287,7 @@ final class ModelCluster {
     }
 
     private List<Condition> conditions() {
-        return pool.getStatus() == null ? List.of() : pool.getStatus().getConditions();
+        return pool.getStatus() == null ? List.of() : pool.getStatus().conditions;
     }
 
     boolean isDegraded() {
@@ -298,18 +297,17 @@ final class ModelCluster {
     boolean looksSettled() {
         return Conditions.isTrue(conditions(), ConditionType.READY)
                 && activity().isEmpty()
-                && pool.getMetadata().getGeneration().equals(pool.getStatus().getObservedGeneration());
+                && pool.getMetadata().getGeneration().equals(pool.getStatus().observedGeneration);
     }
 
     /** @param isExact whether all members must be ready, and nothing else may run */
     Optional<String> differenceFromSpec(boolean isExact) {
         StoragePoolSpec spec = pool.getSpec();
-        List<Member> wanted =
-                new PoolShape(PoolNames.of(pool), spec.getCells(), spec.getZones(), List.of(), null).members();
+        List<Member> wanted = new PoolShape(PoolNames.of(pool), spec.cells, spec.zones, List.of(), null).members();
         if (!Member.list(wanted).equals(members.members) || members.former != null) {
             return Optional.of("the groups are placed on " + members.members);
         }
-        if (isExact && workloads.sets.size() != spec.getZones().size()) {
+        if (isExact && workloads.sets.size() != spec.zones.size()) {
             return Optional.of("it has the StatefulSets " + workloads.sets.keySet());
         }
         return wanted.stream()
@@ -318,7 +316,7 @@ final class ModelCluster {
     }
 
     private Optional<String> differenceOf(Member member, boolean isExact) {
-        PoolStorage storage = pool.getSpec().getStorage();
+        PoolStorage storage = pool.getSpec().storage;
         PersistentVolumeClaim claim = volumes.claims.get(member.claim());
         if (claim == null
                 || claim.isMarkedForDeletion()

@@ -158,7 +158,7 @@ final class ModelOperator {
 
     /** Keeps the samples at the operator's interval, because a long history slows the model down. */
     private ObservedPool withLoad(ObservedPool observed) {
-        if (cluster.pool.getSpec().getAutoscaling() == null) {
+        if (cluster.pool.getSpec().autoscaling == null) {
             return observed;
         }
         if (loads.size() > 1
@@ -296,7 +296,7 @@ final class ModelOperator {
                 PoolShape.of(pool),
                 PoolShape.storageClass(pool),
                 Optional.ofNullable(pool.getStatus())
-                        .map(StoragePoolStatus::getStorage)
+                        .map(status -> status.storage)
                         .map(PoolStorageStatus::size),
                 cachedSets.values().stream()
                         .map(set -> set.getMetadata().getUid())

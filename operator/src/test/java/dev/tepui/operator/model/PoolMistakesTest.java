@@ -29,7 +29,7 @@ class PoolMistakesTest {
     @Test
     void shouldRestartTheOnlyMemberAfterItHasCopies() {
         cluster.start("a", 1, null).setZones("abc");
-        cluster.edit("image", spec -> spec.setImage("other"));
+        cluster.edit("image", spec -> spec.image = "other");
 
         cluster.converge();
         cluster.run(20);
@@ -86,7 +86,7 @@ class PoolMistakesTest {
         cluster.start("abc", 1, null).annotate(Annotations.REPLACE_MEMBERS, "default-a-0");
         cluster.runUntilReported("Moving the replicas");
         cluster.loseZone("c");
-        cluster.edit("cells", spec -> spec.setCells(2));
+        cluster.edit("cells", spec -> spec.cells = 2);
         cluster.setZones("abx");
 
         cluster.converge();
@@ -98,12 +98,12 @@ class PoolMistakesTest {
     void shouldNotGiveGroupsToACellThatIsStopping() {
         cluster.start("abc", 2, null);
         cluster.edit("one cell", spec -> {
-            spec.setStorage(new PoolStorage(null, null, "Delete", null, null));
-            spec.setCells(1);
+            spec.storage = new PoolStorage(null, null, "Delete", null, null);
+            spec.cells = 1;
         });
-        cluster.runUntil("the cell is removed", () -> cluster.pool.getStatus().getCells() == 1);
+        cluster.runUntil("the cell is removed", () -> cluster.pool.getStatus().cells == 1);
 
-        cluster.edit("two cells", spec -> spec.setCells(2));
+        cluster.edit("two cells", spec -> spec.cells = 2);
 
         cluster.converge();
     }

@@ -92,8 +92,7 @@ final class RandomUser {
     private void run(Runnable disaster) {
         cluster.start(firstZones, cluster.happens(25) ? 2 : 1, firstClass);
         if (cluster.happens(30)) {
-            cluster.edit(
-                    "whenScaled", spec -> spec.setStorage(new PoolStorage(null, firstClass, "Delete", null, null)));
+            cluster.edit("whenScaled", spec -> spec.storage = new PoolStorage(null, firstClass, "Delete", null, null));
         }
         IntStream.range(0, cluster.random.nextInt(4)).forEach(round -> addStaticVolumes());
         cluster.hasFaults = true;
@@ -113,7 +112,7 @@ final class RandomUser {
     }
 
     private void act() {
-        PoolStorage storage = cluster.pool.getSpec().getStorage();
+        PoolStorage storage = cluster.pool.getSpec().storage;
         switch (cluster.random.nextInt(11)) {
             case 0, 1 -> cluster.setZones(any(ZONES));
             case 2, 3, 4 -> cluster.setStorage(any(CLASSES), storage.size().toString());
@@ -130,8 +129,8 @@ final class RandomUser {
                 }
             }
             case 7 -> revert();
-            case 8 -> cluster.edit("image", spec -> spec.setImage("image-" + cluster.random.nextInt(2)));
-            case 9 -> cluster.edit("cells", spec -> spec.setCells(3 - spec.getCells()));
+            case 8 -> cluster.edit("image", spec -> spec.image = "image-" + cluster.random.nextInt(2));
+            case 9 -> cluster.edit("cells", spec -> spec.cells = 3 - spec.cells);
             default -> loseZone();
         }
     }
@@ -189,13 +188,13 @@ final class RandomUser {
     /** Reverts the edits, or makes them possible. A node stays dead if the pool can do without it. */
     private void finish() {
         cluster.hasFaults = false;
-        String className = cluster.pool.getSpec().getStorage().storageClassName();
+        String className = cluster.pool.getSpec().storage.storageClassName();
         if (cluster.happens(60)) {
             revert();
         } else if (ModelCluster.MISTYPED_CLASS.equals(className)) {
             cluster.setStorage(firstClass, "10Gi");
         }
-        if (!cluster.pool.getSpec().getStorage().size().equals(new Quantity("10Gi"))) {
+        if (!cluster.pool.getSpec().storage.size().equals(new Quantity("10Gi"))) {
             cluster.volumes.limitExpansions(null);
         }
         cluster.workloads.withoutRoom.clear();

@@ -39,11 +39,11 @@ class SelfManagedPoolTest {
         cluster.workloads.withoutRoom.addAll(withoutRoom);
         cluster.members.dataBytes = GIB;
         cluster.edit("self-managed", spec -> {
-            spec.setAutoscaling(new PoolAutoscaling(1, 3, true, zones.length() == 1 ? 3 : null));
-            spec.setStorage(
-                    new PoolStorage(null, null, "Delete", null, new PoolStorageGrowth(new Quantity("20Gi"), 60, 50)));
+            spec.autoscaling = new PoolAutoscaling(1, 3, true, zones.length() == 1 ? 3 : null);
+            spec.storage =
+                    new PoolStorage(null, null, "Delete", null, new PoolStorageGrowth(new Quantity("20Gi"), 60, 50));
             if (zones.length() == 1) {
-                spec.setZones(List.of(new PoolZone("a", Map.of())));
+                spec.zones = List.of(new PoolZone("a", Map.of()));
             }
         });
         run(Duration.ofMinutes(1));
@@ -54,7 +54,7 @@ class SelfManagedPoolTest {
     }
 
     private int cells() {
-        return cluster.pool.getSpec().getCells();
+        return cluster.pool.getSpec().cells;
     }
 
     private String blocked() {
@@ -62,7 +62,7 @@ class SelfManagedPoolTest {
     }
 
     private String condition(ConditionType type) {
-        return Conditions.find(cluster.pool.getStatus().getConditions(), type)
+        return Conditions.find(cluster.pool.getStatus().conditions, type)
                 .map(found -> found.getReason() + ": " + found.getMessage())
                 .orElse("");
     }
@@ -81,7 +81,7 @@ class SelfManagedPoolTest {
         start(1, "abc");
 
         writeUntil(13 * GIB);
-        assertThat(cells() + " " + cluster.pool.getStatus().getStorage().size()).isEqualTo("1 20Gi");
+        assertThat(cells() + " " + cluster.pool.getStatus().storage.size()).isEqualTo("1 20Gi");
         writeUntil(26 * GIB);
         assertThat(cells() + blocked()).isEqualTo("2");
 
@@ -100,7 +100,7 @@ class SelfManagedPoolTest {
         cluster.members.keptBytes = 25 * GIB;
         run(Duration.ofMinutes(35));
         assertThat(cells()).isEqualTo(2);
-        assertThat(cluster.pool.getStatus().getAutoscaling().message()).contains("deleted tables need their space");
+        assertThat(cluster.pool.getStatus().autoscaling.message()).contains("deleted tables need their space");
 
         cluster.members.keptBytes = 0;
         cluster.members.dataBytes = GIB;
@@ -127,7 +127,7 @@ class SelfManagedPoolTest {
 
             Map<String, String> before = cluster.workloads.pods.values().stream()
                     .collect(Collectors.toMap(pod -> pod.name, pod -> pod.revision));
-            cluster.edit("image", spec -> spec.setImage("next"));
+            cluster.edit("image", spec -> spec.image = "next");
             cluster.runUntil(
                     "all members have restarted",
                     () -> Stream.of("a", "b", "c")
@@ -184,7 +184,7 @@ class SelfManagedPoolTest {
     @Test
     void shouldKeepTheCellsOfKubectlScaleUntilTheAnnotation() {
         start(1, "abc");
-        cluster.edit("scale", spec -> spec.setCells(2));
+        cluster.edit("scale", spec -> spec.cells = 2);
         cluster.recordEditor("kubectl", "scale", "cells");
 
         run(Duration.ofMinutes(34));
@@ -245,7 +245,7 @@ class SelfManagedPoolTest {
     @ValueSource(booleans = {true, false})
     void shouldNotGrowWhenOtherDataFillsItsDisk(boolean isSelfManaged) {
         start(1, "abc");
-        cluster.edit("autoscaling", spec -> spec.setAutoscaling(new PoolAutoscaling(1, 3, isSelfManaged, null)));
+        cluster.edit("autoscaling", spec -> spec.autoscaling = new PoolAutoscaling(1, 3, isSelfManaged, null));
         cluster.members.dataBytes = 27 << 20;
         cluster.members.sharedDiskBytes = 15 * GIB;
         cluster.members.otherBytes = 15 * GIB * 77 / 100;
@@ -277,10 +277,10 @@ class SelfManagedPoolTest {
     void shouldKeepGrowingAfterACorrectedSize() {
         start(1, "abc");
         cluster.volumes.limitExpansions("16Gi");
-        PoolStorageGrowth growth = cluster.pool.getSpec().getStorage().growth();
+        PoolStorageGrowth growth = cluster.pool.getSpec().storage.growth();
         for (String size : List.of("19Gi", "10Gi")) {
             cluster.edit(
-                    size, spec -> spec.setStorage(new PoolStorage(new Quantity(size), null, "Delete", null, growth)));
+                    size, spec -> spec.storage = new PoolStorage(new Quantity(size), null, "Delete", null, growth));
             run(Duration.ofMinutes(1));
         }
         assertThat(cluster.activity()).isEmpty();
@@ -337,9 +337,9 @@ class SelfManagedPoolTest {
         assertThat(cluster.zones()).isEqualTo("abc");
         cluster.converge();
         run(Duration.ofMinutes(1));
-        assertThat(cluster.pool.getSpec().getAutoscaling().zones()).isNull();
+        assertThat(cluster.pool.getSpec().autoscaling.zones()).isNull();
 
-        cluster.edit("one zone", spec -> spec.setZones(List.of(new PoolZone("a", Map.of()))));
+        cluster.edit("one zone", spec -> spec.zones = List.of(new PoolZone("a", Map.of())));
         cluster.annotate(Annotations.CONFIRM_COPIES, "1");
         run(Duration.ofMinutes(10));
 
@@ -352,7 +352,7 @@ class SelfManagedPoolTest {
 
         run(Duration.ofMinutes(18));
         assertThat(cluster.zones() + cluster.activity()).isEqualTo("a");
-        assertThat(cluster.pool.getSpec().getPodTemplate().spec().topologySpreadConstraints())
+        assertThat(cluster.pool.getSpec().podTemplate.spec().topologySpreadConstraints())
                 .isEmpty();
         assertThat(blocked()).contains("MembersPending", "default-c-0 cannot be scheduled");
 

@@ -18,12 +18,12 @@ class InitialGroupCountTest {
 
     InitialGroupCountTest() {
         pool.setSpec(new StoragePoolSpec());
-        pool.getSpec().setZones(List.of(new PoolZone("a", null)));
+        pool.getSpec().zones = List.of(new PoolZone("a", null));
     }
 
     private StoragePoolStatus settled() {
         StoragePoolStatus status = new StoragePoolStatus();
-        status.setPoolID("uid");
+        status.poolID = "uid";
         pool.setStatus(status);
         return status;
     }
@@ -31,33 +31,32 @@ class InitialGroupCountTest {
     @Test
     void shouldGiveEachCellOfANewPoolOneGroup() {
         assertThat(InitialGroupCount.of(pool)).isEqualTo(1);
-        pool.getSpec().setCells(4);
+        pool.getSpec().cells = 4;
         assertThat(InitialGroupCount.of(pool)).isEqualTo(4);
-        pool.getSpec().setReplicationGroups(5);
+        pool.getSpec().replicationGroups = 5;
         assertThat(InitialGroupCount.of(pool)).isEqualTo(5);
     }
 
     @Test
     void shouldGiveLargeMembersMoreGroups() {
-        pool.getSpec().setCells(2);
+        pool.getSpec().cells = 2;
 
         assertThat(Stream.of("500m", "7", "8000m", "64").map(this::groupsWithCpuLimit))
                 .containsExactly(2, 2, 4, 6);
     }
 
     private int groupsWithCpuLimit(String limit) {
-        pool.getSpec()
-                .setResources(new ResourceRequirementsBuilder()
-                        .addToLimits("cpu", new Quantity(limit))
-                        .build());
+        pool.getSpec().resources = new ResourceRequirementsBuilder()
+                .addToLimits("cpu", new Quantity(limit))
+                .build();
         return InitialGroupCount.of(pool);
     }
 
     @Test
     void shouldKeepTheNumberOfABootstrappedPool() {
-        settled().setInitialReplicationGroups(3);
-        pool.getStatus().setReplicationGroups(7);
-        pool.getSpec().setCells(4);
+        settled().initialReplicationGroups = 3;
+        pool.getStatus().replicationGroups = 7;
+        pool.getSpec().cells = 4;
         assertThat(InitialGroupCount.of(pool))
                 .as("it has grown, and groups were split")
                 .isEqualTo(3);
@@ -65,9 +64,9 @@ class InitialGroupCountTest {
 
     @Test
     void shouldKeepTheNumberOfAPoolBootstrappedByAnOlderOperator() {
-        settled().setReplicationGroups(12);
+        settled().replicationGroups = 12;
         assertThat(InitialGroupCount.of(pool)).as("replaced without the field").isEqualTo(12);
-        pool.getSpec().setReplicationGroups(12);
+        pool.getSpec().replicationGroups = 12;
         assertThat(InitialGroupCount.of(pool))
                 .as("stored with the default of then")
                 .isEqualTo(12);

@@ -291,7 +291,7 @@ class HttpNodeClientTest {
     void shouldMatchTheDefaultsOfTheNode() throws IOException {
         ObjectNode put = (ObjectNode) JSON.readTree(golden("put-table-with-sinks.json"));
         TableSpec spec = new TableSpec();
-        spec.setStreamSinks(List.of(JSON.treeToValue(put.get("streamSinks"), StreamSink[].class)));
+        spec.streamSinks = List.of(JSON.treeToValue(put.get("streamSinks"), StreamSink[].class));
         member.respondWith(golden("table-state-with-sinks.json"));
 
         NodeResponse<TableState> response = client.table(pool(HOST), "orders");

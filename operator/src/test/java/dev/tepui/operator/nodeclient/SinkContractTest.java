@@ -23,9 +23,9 @@ class SinkContractTest {
     void shouldNormalizeSinksAsTheNodeReportsThem() throws IOException {
         List<TableState.Sink> reported = List.of(JSON.readValue(GOLDEN.toFile(), TableState.Sink[].class));
         TableSpec spec = new TableSpec();
-        spec.setStreamSinks(reported.stream()
+        spec.streamSinks = reported.stream()
                 .map(sink -> JSON.convertValue(sink.definition(), StreamSink.class))
-                .toList());
+                .toList();
 
         assertThat(SinkDefinitions.of(spec).orElseThrow())
                 .containsExactlyInAnyOrderElementsOf(

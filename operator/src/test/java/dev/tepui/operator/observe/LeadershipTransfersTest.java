@@ -40,7 +40,7 @@ class LeadershipTransfersTest {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setUid("uid");
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setReplicationGroups(1);
+        spec.replicationGroups = 1;
         pool.setSpec(spec);
         List<NodeStatus.Group> groups = List.of(
                 new NodeStatus.Group(NodeStatus.CATALOGUE_GROUP, "LEADER", null, 1, 1, 1, null),

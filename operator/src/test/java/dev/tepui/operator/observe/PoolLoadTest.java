@@ -76,7 +76,7 @@ class PoolLoadTest {
                 .build();
         StoragePool pool = new StoragePool();
         pool.setSpec(new StoragePoolSpec());
-        pool.getSpec().setAutoscaling(new PoolAutoscaling(1, 8, true, null));
+        pool.getSpec().autoscaling = new PoolAutoscaling(1, 8, true, null);
         ObservedPool observed = new ObservedPool(
                 pool,
                 Map.of(),

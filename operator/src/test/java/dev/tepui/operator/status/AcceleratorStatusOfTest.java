@@ -38,8 +38,8 @@ class AcceleratorStatusOfTest {
                 .withName("default")
                 .build());
         pool.setSpec(new StoragePoolSpec());
-        pool.getSpec().setZones(List.of(new PoolZone("a", null)));
-        pool.getSpec().setAccelerator(new PoolAccelerator(null, null));
+        pool.getSpec().zones = List.of(new PoolZone("a", null));
+        pool.getSpec().accelerator = new PoolAccelerator(null, null);
         return pool;
     }
 
@@ -83,7 +83,7 @@ class AcceleratorStatusOfTest {
     @Test
     void shouldPublishNothingUntilAllMembersHaveRestarted() {
         StoragePool before = pool();
-        before.getSpec().setAccelerator(null);
+        before.getSpec().accelerator = null;
 
         assertThat(statusWith()).isNull();
         assertThat(statusWith(members(before, "old"))).isNull();
@@ -93,7 +93,7 @@ class AcceleratorStatusOfTest {
     @Test
     void shouldKeepTheEndpointDuringUnrelatedRestarts() {
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus().setAccelerator(SERVED);
+        pool.getStatus().accelerator = SERVED;
 
         assertThat(statusWith(members(pool, "new"))).isEqualTo(SERVED);
     }
@@ -101,8 +101,8 @@ class AcceleratorStatusOfTest {
     @Test
     void shouldRemoveTheEndpointWhenDaxIsDisabled() {
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus().setAccelerator(SERVED);
-        pool.getSpec().setAccelerator(new PoolAccelerator(false, null));
+        pool.getStatus().accelerator = SERVED;
+        pool.getSpec().accelerator = new PoolAccelerator(false, null);
 
         assertThat(statusWith(members(pool, "old"))).isNull();
     }

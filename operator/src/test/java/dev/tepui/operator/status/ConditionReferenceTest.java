@@ -173,8 +173,8 @@ class ConditionReferenceTest {
 
     private static Optional<Notice> notice(String type, String reason) {
         TableStatus status = new TableStatus();
-        status.setConditions(
-                List.of(new ConditionBuilder().withType(type).withReason(reason).build()));
+        status.conditions =
+                List.of(new ConditionBuilder().withType(type).withReason(reason).build());
         return Notice.between(null, status).stream().findFirst();
     }
 

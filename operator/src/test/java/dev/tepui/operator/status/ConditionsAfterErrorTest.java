@@ -46,35 +46,35 @@ class ConditionsAfterErrorTest {
     void shouldKeepTheConditionsOfAStoragePool() {
         StoragePool resource = new StoragePool();
         resource.setStatus(new StoragePoolStatus());
-        resource.getStatus().setConditions(ALL);
+        resource.getStatus().conditions = ALL;
 
-        assertKept(PoolStatusOf.failed(resource, "broken", NOW).getConditions());
+        assertKept(PoolStatusOf.failed(resource, "broken", NOW).conditions);
     }
 
     @Test
     void shouldKeepTheConditionsOfATable() {
         Table resource = new Table();
         resource.setStatus(new TableStatus());
-        resource.getStatus().setConditions(ALL);
+        resource.getStatus().conditions = ALL;
 
-        assertKept(TableStatusOf.failed(resource, "broken", NOW).getConditions());
+        assertKept(TableStatusOf.failed(resource, "broken", NOW).conditions);
     }
 
     @Test
     void shouldKeepTheConditionsOfABackup() {
         Backup resource = new Backup();
         resource.setStatus(new BackupStatus());
-        resource.getStatus().setConditions(ALL);
+        resource.getStatus().conditions = ALL;
 
-        assertKept(BackupStatusOf.failed(resource, "broken", NOW).getConditions());
+        assertKept(BackupStatusOf.failed(resource, "broken", NOW).conditions);
     }
 
     @Test
     void shouldKeepTheConditionsOfABackupSchedule() {
         BackupSchedule resource = new BackupSchedule();
         resource.setStatus(new BackupScheduleStatus());
-        resource.getStatus().setConditions(ALL);
+        resource.getStatus().conditions = ALL;
 
-        assertKept(ScheduleStatusOf.failed(resource, "broken", NOW).getConditions());
+        assertKept(ScheduleStatusOf.failed(resource, "broken", NOW).conditions);
     }
 }

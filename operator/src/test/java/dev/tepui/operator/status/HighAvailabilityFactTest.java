@@ -64,7 +64,7 @@ class HighAvailabilityFactTest {
 
     private static Optional<String> warningForTables(ObservedPool observed) {
         Fact fact = HighAvailabilityFact.ofPool(observed, READY).orElseThrow();
-        observed.pool().getStatus().setConditions(Conditions.merge(List.of(), List.of(fact), 1L, Instant.EPOCH));
+        observed.pool().getStatus().conditions = Conditions.merge(List.of(), List.of(fact), 1L, Instant.EPOCH);
         return HighAvailabilityFact.warningForTables(observed.pool());
     }
 
@@ -72,10 +72,9 @@ class HighAvailabilityFactTest {
         StoragePool pool = JSON.unmarshal("""
                 {"metadata": {"namespace": "shop", "name": "default"}, "spec": {"cells": 1},
                  "status": {"formed": true, "replicationGroups": 1}}""", StoragePool.class);
-        pool.getSpec()
-                .setZones(IntStream.range(0, nodes.length())
-                        .mapToObj(zone -> new PoolZone("z" + zone, hasZoneLabels ? null : Map.of()))
-                        .toList());
+        pool.getSpec().zones = IntStream.range(0, nodes.length())
+                .mapToObj(zone -> new PoolZone("z" + zone, hasZoneLabels ? null : Map.of()))
+                .toList();
         List<String> hosts = Member.hosts(pool);
         List<String> peers =
                 hosts.stream().limit(voters).map(host -> host + ":8010").toList();

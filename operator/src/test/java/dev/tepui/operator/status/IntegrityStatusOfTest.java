@@ -166,7 +166,7 @@ class IntegrityStatusOfTest {
     void shouldReportARepairAsBlockedAfterAQuorumLoss() {
         damage.put(1, List.of(damage(7, Damage.REPAIRING)));
         reconcile();
-        pool.getStatus().setQuorumLoss(new PoolQuorumLoss("token", null, List.of(), List.of()));
+        pool.getStatus().quorumLoss = new PoolQuorumLoss("token", null, List.of(), List.of());
 
         assertThat(IntegrityFacts.ofPool(observed(), IntegrityReports.of(observed()), pool.getStatus(), Instant.EPOCH))
                 .extracting(Fact::reason)
@@ -184,7 +184,7 @@ class IntegrityStatusOfTest {
 
     @Test
     void shouldNameTheTablesToRestoreInAPoolWithOneMember() {
-        pool.getSpec().setZones(pool.getSpec().getZones().subList(0, 1));
+        pool.getSpec().zones = pool.getSpec().zones.subList(0, 1);
         comparisons = group -> null;
         reconcile();
         assertThat(condition(DATA_VERIFIED)).startsWith("True");
@@ -248,7 +248,7 @@ class IntegrityStatusOfTest {
 
     @Test
     void shouldNeitherEvictNorScaleInDuringARepair() {
-        pool.getStatus().setCells(2);
+        pool.getStatus().cells = 2;
         assertThat(planned(PodDisruptionBudget.class)
                         .getSpec()
                         .getMinAvailable()
@@ -270,7 +270,7 @@ class IntegrityStatusOfTest {
 
     @Test
     void shouldPassTheIntervalToTheMembers() {
-        pool.getSpec().setVerificationIntervalHours(24);
+        pool.getSpec().verificationIntervalHours = 24;
 
         assertThat(planned(ConfigMap.class).getData()).containsEntry("TEPUI_VERIFICATION_INTERVAL_HOURS", "24");
     }
@@ -308,11 +308,11 @@ class IntegrityStatusOfTest {
     }
 
     private PoolIntegrity integrity() {
-        return pool.getStatus().getIntegrity();
+        return pool.getStatus().integrity;
     }
 
     private String condition(ConditionType type) {
-        return Conditions.find(pool.getStatus().getConditions(), type)
+        return Conditions.find(pool.getStatus().conditions, type)
                 .map(found -> found.getStatus() + " " + found.getReason() + " " + found.getMessage())
                 .orElse("");
     }
@@ -355,7 +355,7 @@ class IntegrityStatusOfTest {
         List<NodeStatus.Place> places =
                 Collections.nCopies(groups, new NodeStatus.Place(Member.cells(pool) - 1, null, 0, 0));
         Map<String, Object> report = new HashMap<>(Map.of("node", host, "formed", true, "ready", true));
-        report.put("poolId", pool.getStatus().getPoolID());
+        report.put("poolId", pool.getStatus().poolID);
         report.put(
                 "placement",
                 new NodeStatus.Placement(1, Member.list(Member.of(pool)), Member.cells(pool), 0, places, null, null));

@@ -61,11 +61,10 @@ class MemberReportsTest {
 
     @BeforeEach
     void requireEverything() {
-        pool.getSpec().setAuthentication(Authentication.REQUIRED);
-        pool.getSpec().setTls(JSON.unmarshal("{}", PoolTls.class));
-        pool.getSpec()
-                .setObjectStore(JSON.unmarshal(
-                        "{\"persistentVolumeClaim\": {\"claimName\": \"objects\"}}", PoolObjectStore.class));
+        pool.getSpec().authentication = Authentication.REQUIRED;
+        pool.getSpec().tls = JSON.unmarshal("{}", PoolTls.class);
+        pool.getSpec().objectStore =
+                JSON.unmarshal("{\"persistentVolumeClaim\": {\"claimName\": \"objects\"}}", PoolObjectStore.class);
     }
 
     /** {@code reportOrNull} is that of default-b-0. */
@@ -121,7 +120,7 @@ class MemberReportsTest {
                 AccessOutcome.FINE,
                 RegionOutcome.FINE);
         pool.setStatus(PoolStatusOf.compute(observed, plan, outcome, false, Instant.EPOCH));
-        return pool.getStatus().getConditions();
+        return pool.getStatus().conditions;
     }
 
     private static List<String> values(List<Condition> conditions) {
@@ -215,7 +214,7 @@ class MemberReportsTest {
 
         reconcile(null);
 
-        assertThat(pool.getStatus().getArchive()).as("unverified").isNull();
+        assertThat(pool.getStatus().archive).as("unverified").isNull();
     }
 
     @Test
@@ -226,15 +225,14 @@ class MemberReportsTest {
     }
 
     private long rpoOfNewTable(Integer intervalSeconds) {
-        pool.getSpec()
-                .setObjectStore(new PoolObjectStore(
-                        null, pool.getSpec().getObjectStore().volumeClaim(), null, null, intervalSeconds, null, null));
+        pool.getSpec().objectStore = new PoolObjectStore(
+                null, pool.getSpec().objectStore.volumeClaim(), null, null, intervalSeconds, null, null);
         return archiveAfter("{'seconds': 3, 'unprotectedTables': []}").rpoSeconds();
     }
 
     private PoolArchiveStatus archiveAfter(String rpo) {
         reconcile(
                 COMPLIANT.replace("\"configured\": true", "\"configured\": true, \"rpo\": " + rpo.replace('\'', '"')));
-        return pool.getStatus().getArchive();
+        return pool.getStatus().archive;
     }
 }

@@ -33,7 +33,7 @@ class MigrationStatusOfTest {
     private static boolean warns(String primary, String before, String after) {
         Table table = new Table();
         table.setSpec(new TableSpec());
-        table.getSpec().setMigration(new Migration(null, null, null, null, primary));
+        table.getSpec().migration = new Migration(null, null, null, null, primary);
         table.setStatus(inPhase(before));
         return MigrationStatusOf.rollback(table, inPhase(after))
                 .filter(Notice::warning)

@@ -68,8 +68,8 @@ class PoisonEntryStatusOfTest {
 
         report(1);
         report(2);
-        assertThat(status().getPoisonEntries()).isNull();
-        assertThat(status().getConditions()).extracting(Condition::getType).doesNotContain("PoisonEntry");
+        assertThat(status().poisonEntries).isNull();
+        assertThat(status().conditions).extracting(Condition::getType).doesNotContain("PoisonEntry");
     }
 
     @Test
@@ -91,7 +91,7 @@ class PoisonEntryStatusOfTest {
     void shouldOfferOneCommandForTheEntriesThatItDescribes() {
         report(0, stop(-1, null, null), stop(0, host(1), null), stop(1, null, "A member does not respond."));
 
-        assertThat(status().getPoisonEntries()).hasSize(4);
+        assertThat(status().poisonEntries).hasSize(4);
         assertThat(condition().getMessage()).contains("the catalogue", "1 more").endsWith("=token-1,token3");
     }
 
@@ -114,8 +114,8 @@ class PoisonEntryStatusOfTest {
 
     private void report(int member, StoppedGroup... stops) {
         QuorumState quorum = new QuorumState(0, "", List.of(3), List.of(), null, List.of(stops));
-        Map<String, Object> report = Map.of(
-                "node", host(member), "formed", true, "poolId", pool.getStatus().getPoolID(), "quorum", quorum);
+        Map<String, Object> report =
+                Map.of("node", host(member), "formed", true, "poolId", pool.getStatus().poolID, "quorum", quorum);
         members.put(host(member), new NodeResponse.Ok<>(JSON.convertValue(report, NodeStatus.class)));
     }
 
@@ -131,8 +131,7 @@ class PoisonEntryStatusOfTest {
     }
 
     private Condition condition() {
-        return Conditions.find(status().getConditions(), ConditionType.POISON_ENTRY)
-                .orElseThrow();
+        return Conditions.find(status().conditions, ConditionType.POISON_ENTRY).orElseThrow();
     }
 
     private ObservedPool observed() {

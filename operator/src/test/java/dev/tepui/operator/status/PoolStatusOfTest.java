@@ -18,16 +18,15 @@ class PoolStatusOfTest {
     void shouldKeepTheObjectStoreConditionWhilePaused() {
         StoragePool pool = new StoragePool();
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus()
-                .setConditions(List.of(new ConditionBuilder()
-                        .withType("ObjectStoreReachable")
-                        .withStatus("True")
-                        .withReason("Reachable")
-                        .withMessage("All members can reach the object store.")
-                        .withLastTransitionTime("2026-11-23T11:00:00Z")
-                        .build()));
+        pool.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType("ObjectStoreReachable")
+                .withStatus("True")
+                .withReason("Reachable")
+                .withMessage("All members can reach the object store.")
+                .withLastTransitionTime("2026-11-23T11:00:00Z")
+                .build());
 
-        assertThat(PoolStatusOf.paused(pool, Instant.EPOCH).getConditions())
+        assertThat(PoolStatusOf.paused(pool, Instant.EPOCH).conditions)
                 .extracting(Condition::getType)
                 .containsExactly("Paused", "ObjectStoreReachable");
     }
@@ -45,23 +44,22 @@ class PoolStatusOfTest {
         assertThat(statuses)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("conditions")
                 .containsOnly(pool.getStatus());
-        assertThat(pool.getStatus().getConditions()).isNullOrEmpty();
+        assertThat(pool.getStatus().conditions).isNullOrEmpty();
     }
 
     @Test
     void shouldKeepTheEncryptionConditionWhilePaused() {
         StoragePool pool = new StoragePool();
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus()
-                .setConditions(List.of(new ConditionBuilder()
-                        .withType("EncryptedAtRest")
-                        .withStatus("True")
-                        .withReason("FilesEncrypted")
-                        .withMessage("All files are encrypted.")
-                        .withLastTransitionTime("2026-12-24T08:00:00Z")
-                        .build()));
+        pool.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType("EncryptedAtRest")
+                .withStatus("True")
+                .withReason("FilesEncrypted")
+                .withMessage("All files are encrypted.")
+                .withLastTransitionTime("2026-12-24T08:00:00Z")
+                .build());
 
-        assertThat(PoolStatusOf.paused(pool, Instant.EPOCH).getConditions())
+        assertThat(PoolStatusOf.paused(pool, Instant.EPOCH).conditions)
                 .extracting(Condition::getType)
                 .contains("EncryptedAtRest");
     }

@@ -22,9 +22,9 @@ class RecoveryWindowTest {
                 + " \"latest\": %d}}";
         TableState state = new KubernetesSerialization().unmarshal(json.formatted(earliest, latest), TableState.class);
         TableStatus status = new TableStatus();
-        status.setContinuousBackups(RecoveryStatusOf.continuousBackups(table, state));
-        boolean changed = table.getStatus() == null
-                || !status.getContinuousBackups().equals(table.getStatus().getContinuousBackups());
+        status.continuousBackups = RecoveryStatusOf.continuousBackups(table, state);
+        boolean changed =
+                table.getStatus() == null || !status.continuousBackups.equals(table.getStatus().continuousBackups);
         table.setStatus(status);
         return changed;
     }
@@ -48,7 +48,7 @@ class RecoveryWindowTest {
     void shouldExpectANewWindowShortlyAfterARestoreInPlace() {
         Instant switched = Instant.parse("2026-12-23T14:05:00Z");
         TableStatus status = new TableStatus();
-        status.setRestoreInPlace(new RestoreInPlaceStatus(null, 100, null, switched.toString(), "id"));
+        status.restoreInPlace = new RestoreInPlaceStatus(null, 100, null, switched.toString(), "id");
 
         assertThat(RecoveryStatusOf.isWindowChangeLikely(status, Optional.empty(), switched.plusSeconds(60)))
                 .isTrue();

@@ -46,7 +46,7 @@ class RestoreStatusOfTest {
     }
 
     private ObservedTable observed(String requestedId, String restores) {
-        table.getSpec().setRestoreInPlace(requestedId == null ? null : new RestoreInPlace(MONDAY, requestedId));
+        table.getSpec().restoreInPlace = requestedId == null ? null : new RestoreInPlace(MONDAY, requestedId);
         NodeResponse<TableState> inPool = new NodeResponse.Ok<>(state("restoreInPlace: {" + restores + "}"));
         return new ObservedTable(
                 table,
@@ -65,7 +65,7 @@ class RestoreStatusOfTest {
     private static List<String> conditions(ObservedTable observed, NodeResponse<TableState> response) {
         TableStatus status = new TableStatus();
         RestoreStatusOf.add(status, observed, Optional.ofNullable(response), Instant.EPOCH);
-        return status.getConditions().stream()
+        return status.conditions.stream()
                 .map(one -> one.getType() + "=" + one.getStatus() + " " + one.getReason())
                 .toList();
     }
@@ -108,7 +108,7 @@ class RestoreStatusOfTest {
         recordStatus(unresolved, Optional.empty());
         assertThat(RestorePlan.of(unresolved)).isEqualTo(new RestorePlan.None());
 
-        table.getSpec().setRestoreInPlace(new RestoreInPlace(TUESDAY, "current"));
+        table.getSpec().restoreInPlace = new RestoreInPlace(TUESDAY, "current");
         assertThat(RestorePlan.of(unresolved)).isInstanceOf(RestorePlan.Cancel.class);
     }
 
@@ -134,27 +134,27 @@ class RestoreStatusOfTest {
         ObservedTable switched = observed("old", LAST.formatted(false));
         assertThat(conditions(switched, null)).containsExactly("RestoredInPlace=True Restored");
 
-        table.getSpec().setRestoreInPlace(new RestoreInPlace(TUESDAY, "old"));
+        table.getSpec().restoreInPlace = new RestoreInPlace(TUESDAY, "old");
         recordStatus(staging, Optional.of(new NodeResponse.Conflict<>("the table has another ID")));
         recordStatus(switched, Optional.empty());
 
-        assertThat(table.getStatus().getRestoreInPlace().from()).isEqualTo(MONDAY);
+        assertThat(table.getStatus().restoreInPlace.from()).isEqualTo(MONDAY);
         assertThat(conditions(switched, null)).containsExactly("RestoredInPlace=False TableIDMismatch");
     }
 
     @Test
     void shouldNeverActOnRestoreFromAndWarnWhenItChanges() {
-        table.getSpec().setRestoreFrom(MONDAY);
+        table.getSpec().restoreFrom = MONDAY;
         assertThat(RestorePlan.of(observed(null, ""))).isEqualTo(new RestorePlan.None());
         assertThat(RestoreStatusOf.ignoredRestoreFrom(table, state(""))).isPresent();
 
         TableStatus status = new TableStatus();
-        status.setTableID("current");
-        status.setRestoredFrom(RestoreStatusOf.restoredFrom(table, state("restore: {percent: 0}")));
+        status.tableID = "current";
+        status.restoredFrom = RestoreStatusOf.restoredFrom(table, state("restore: {percent: 0}"));
         table.setStatus(status);
         assertThat(RestoreStatusOf.ignoredRestoreFrom(table, state(""))).isEmpty();
 
-        table.getSpec().setRestoreFrom(TUESDAY);
+        table.getSpec().restoreFrom = TUESDAY;
         assertThat(RestoreStatusOf.ignoredRestoreFrom(table, state(""))).isPresent();
     }
 }

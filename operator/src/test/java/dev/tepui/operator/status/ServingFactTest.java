@@ -24,7 +24,7 @@ class ServingFactTest {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setCreationTimestamp(CREATED.toString());
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus().setConditions(Conditions.merge(List.of(), List.of(notReady(before)), 1L, CREATED));
+        pool.getStatus().conditions = Conditions.merge(List.of(), List.of(notReady(before)), 1L, CREATED);
 
         Fact ready = ServingFact.allowingFirstElection(
                 notReady(ConditionReason.MEMBERS_NOT_READY), pool, CREATED.plusSeconds(seconds));

@@ -16,9 +16,9 @@ class PoolUpdateFilterTest {
     void shouldAcceptUpdatesThatTablesDependOn() {
         StoragePool before = pool(1, "True", "All members are serving.");
         StoragePool formed = pool(1, "True", "All members are serving.");
-        formed.getStatus().setFormed(true);
+        formed.getStatus().formed = true;
         StoragePool scaled = pool(1, "True", "All members are serving.");
-        scaled.getStatus().setCells(2);
+        scaled.getStatus().cells = 2;
 
         assertThat(filter.accept(before, new StoragePool())).isTrue();
         assertThat(filter.accept(pool(2, "True", "All members are serving."), before))
@@ -35,8 +35,8 @@ class PoolUpdateFilterTest {
     void shouldIgnoreWhichMembersAreRestarting() {
         StoragePool before = pool(1, "True", "All members are serving.");
         StoragePool after = pool(1, "True", "The pool is serving without default-a-0.");
-        after.getStatus().setObservedGeneration(1L);
-        after.getStatus().setGroupsWithLeader(11);
+        after.getStatus().observedGeneration = 1L;
+        after.getStatus().groupsWithLeader = 11;
 
         assertThat(filter.accept(after, before)).isFalse();
     }
@@ -45,11 +45,11 @@ class PoolUpdateFilterTest {
         StoragePool pool = new StoragePool();
         pool.setMetadata(new ObjectMetaBuilder().withGeneration(generation).build());
         StoragePoolStatus status = new StoragePoolStatus();
-        status.setConditions(List.of(new ConditionBuilder()
+        status.conditions = List.of(new ConditionBuilder()
                 .withType("Ready")
                 .withStatus(ready)
                 .withMessage(message)
-                .build()));
+                .build());
         pool.setStatus(status);
         return pool;
     }

@@ -305,10 +305,7 @@ public enum ConditionReason {
      * diverged.
      */
     REPLICA_UNEQUAL("ReplicaUnequal"),
-    /**
-     * A new global table waits until the other regions have sent their items, or until all members support global
-     * tables. It rejects requests until then.
-     */
+    /** A new global table waits until the other regions have sent their items. It rejects requests until then. */
     WAITING_FOR_REPLICAS("WaitingForReplicas"),
     /** The table is being filled with the items of a backup, of another table or of an import. */
     RESTORING("Restoring"),

@@ -48,13 +48,13 @@ public final class AllowedAccessUpgrade {
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         Map<String, String> environment = members.get().getData();
-        if (pool.getSpec().getAllowedMigrationSources() == null
+        if (pool.getSpec().allowedMigrationSources == null
                 && !environment.containsKey(AllowedAccess.SOURCES_VARIABLE)) {
             sourcesOf(tables.get())
                     .forEach(source ->
                             patch.withArrayProperty("allowedMigrationSources").add(source));
         }
-        PoolObjectStore store = pool.getSpec().getObjectStore();
+        PoolObjectStore store = pool.getSpec().objectStore;
         if (store != null
                 && store.allowedLocations() == null
                 && environment.containsKey(AllowedAccess.STORE_VARIABLE)
@@ -73,7 +73,7 @@ public final class AllowedAccessUpgrade {
 
     private static List<String> patterns(List<Table> tables, Function<MigrationSource, String> name) {
         return tables.stream()
-                .map(table -> table.getSpec().getMigration())
+                .map(table -> table.getSpec().migration)
                 .filter(Objects::nonNull)
                 .map(Migration::source)
                 .filter(source -> source.credentialsSecretName() == null)

@@ -64,7 +64,7 @@ public record ApiCertificatePlan(Optional<Identity> issuer, String bundle) {
                 service + ".svc" + PoolNames.CLUSTER_DOMAIN,
                 "localhost",
                 "127.0.0.1"));
-        if (pool.getSpec().getSharing() != null) {
+        if (pool.getSpec().sharing != null) {
             all.addAll(List.of(PoolNames.DEFAULT_POOL, names.longAlias()));
         }
         all.addAll(Objects.requireNonNullElse(PoolTls.of(pool).names(), List.of()));

@@ -197,7 +197,7 @@ public record CredentialsPlan(Map<String, ObjectNode> copied, List<SecretProblem
             Table table, ObservedCredentials observed, Map<String, String> inPool) {
         // The status lags behind the spec, so it would report a Secret that was deleted together with its sink.
         List<SecretReference> references =
-                table.getSpec().getStreamSinks() == null ? SecretReference.of(table) : SecretReference.inSpec(table);
+                table.getSpec().streamSinks == null ? SecretReference.of(table) : SecretReference.inSpec(table);
         Set<String> names = references.stream().map(SecretReference::secret).collect(Collectors.toSet());
         Stream<SecretProblem> reported = inPool.entrySet().stream()
                 .map(entry -> new SecretProblem(

@@ -91,6 +91,6 @@ public record PeerPlan(PeersFile file, Map<String, String> problems) {
 
     /** The certificate names by which peers identify the region, regardless of its address. */
     public static Set<String> namesOf(StoragePool pool) {
-        return Set.of(pool.getSpec().getRegion() + ".regions.tepui.dev");
+        return Set.of(pool.getSpec().region + ".regions.tepui.dev");
     }
 }

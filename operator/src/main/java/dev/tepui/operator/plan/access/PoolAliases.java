@@ -24,7 +24,7 @@ public final class PoolAliases {
                         : wanted;
         request.tables().stream()
                 .filter(table -> !Labels.isManagedByOperator(table))
-                .map(table -> Objects.requireNonNullElse(table.getSpec().getPoolRef(), PoolReference.DEFAULT)
+                .map(table -> Objects.requireNonNullElse(table.getSpec().poolRef, PoolReference.DEFAULT)
                         .name())
                 .map(free)
                 .forEach(aliases::add);

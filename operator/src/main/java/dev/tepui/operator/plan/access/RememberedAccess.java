@@ -19,7 +19,7 @@ import java.util.Objects;
  */
 public record RememberedAccess(String uid, PoolObjectStore objectStore, Secret settings, Instant seen) {
     public static RememberedAccess of(StoragePool pool, Secret settings, Instant now) {
-        return new RememberedAccess(pool.getMetadata().getUid(), pool.getSpec().getObjectStore(), settings, now);
+        return new RememberedAccess(pool.getMetadata().getUid(), pool.getSpec().objectStore, settings, now);
     }
 
     /** Whether these are the settings of that pool, and not of an earlier pool with its name. */
@@ -43,7 +43,7 @@ public record RememberedAccess(String uid, PoolObjectStore objectStore, Secret s
     }
 
     private boolean hasStoreOf(StoragePool pool) {
-        PoolObjectStore other = pool.getSpec().getObjectStore();
+        PoolObjectStore other = pool.getSpec().objectStore;
         return objectStore != null
                 && other != null
                 && Objects.equals(objectStore.s3(), other.s3())

@@ -40,7 +40,7 @@ public record RuntimeSecretPlan(List<Secret> write, List<Secret> delete) {
                         .ifPresent(secret -> write.putIfAbsent(reference.secret(), secret));
             }
             // Without the list, the sinks are unmanaged rather than removed.
-            if (table.getSpec().getStreamSinks() != null) {
+            if (table.getSpec().streamSinks != null) {
                 generated.stream()
                         .filter(secret -> secret.hasOwnerReferenceFor(table))
                         .filter(secret -> references.stream()

@@ -98,7 +98,7 @@ public final class TenantPlan {
             return own.map(entry -> status(entry, null))
                     .orElseGet(() -> withoutAccount(identity, PoolTenantStatus.State.Denied, null));
         }
-        String chosen = new TenantSettings(observed.pool().getSpec().getSharing(), identity.getName())
+        String chosen = new TenantSettings(observed.pool().getSpec().sharing, identity.getName())
                 .account()
                 .orElse(null);
         if (chosen != null
@@ -142,7 +142,7 @@ public final class TenantPlan {
     }
 
     private PoolTenantStatus activate(ObjectMeta namespace, String account, String messageOrNull) {
-        TenantSettings settings = new TenantSettings(observed.pool().getSpec().getSharing(), namespace.getName());
+        TenantSettings settings = new TenantSettings(observed.pool().getSpec().sharing, namespace.getName());
         TenantEntry active = new TenantEntry(
                 account,
                 namespace.getName(),

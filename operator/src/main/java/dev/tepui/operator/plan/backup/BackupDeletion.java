@@ -45,7 +45,7 @@ public sealed interface BackupDeletion {
             return new Gone();
         }
         if (Annotations.retains(observed.backup().getMetadata().getAnnotations())) {
-            return new Retain("The backup " + observed.backup().getSpec().getBackupName()
+            return new Retain("The backup " + observed.backup().getSpec().backupName
                     + " remains in the pool because deletion-policy is retain.");
         }
         Optional<String> problem = DeletionPolicy.problem(observed.backup());
@@ -90,8 +90,7 @@ public sealed interface BackupDeletion {
      * backup appeared to be missing, and must not delete the backup that has just been discovered.
      */
     private static boolean isKnownAsDeleted(Backup backup) {
-        return backup.getStatus() != null
-                && BackupState.DELETED.equals(backup.getStatus().getBackupStatus());
+        return backup.getStatus() != null && BackupState.DELETED.equals(backup.getStatus().backupStatus);
     }
 
     private static Wait unreachable(ObservedBackup observed) {

@@ -71,15 +71,15 @@ public sealed interface BackupPlan {
     private static boolean isAborted(Backup backup) {
         return Annotations.backupArn(backup) == null
                 && backup.getStatus() != null
-                && BackupState.CREATING.equals(backup.getStatus().getBackupStatus());
+                && BackupState.CREATING.equals(backup.getStatus().backupStatus);
     }
 
     private static BackupPlan missing(ObservedBackup observed) {
         if (observed.arn().isEmpty()) {
             return new Begin(
                     observed.access().orElseThrow(),
-                    observed.backup().getSpec().getTableName(),
-                    observed.backup().getSpec().getBackupName(),
+                    observed.backup().getSpec().tableName,
+                    observed.backup().getSpec().backupName,
                     observed.uid());
         }
         if (isAborted(observed.backup())) {

@@ -40,15 +40,13 @@ public record SchedulePlan(
     /** @throws IllegalArgumentException when the schedule cannot be parsed, or matches no date */
     public static SchedulePlan of(ObservedSchedule observed, Instant now) {
         BackupSchedule schedule = observed.schedule();
-        CronTimes times = CronTimes.of(
-                schedule.getSpec().getSchedule(), schedule.getSpec().getTimeZone());
+        CronTimes times = CronTimes.of(schedule.getSpec().schedule, schedule.getSpec().timeZone);
         if (times.next(now).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "schedule: \"" + schedule.getSpec().getSchedule()
-                            + "\" matches no date, so no backup would ever be created. Correct the day or the month.");
+            throw new IllegalArgumentException("schedule: \"" + schedule.getSpec().schedule
+                    + "\" matches no date, so no backup would ever be created. Correct the day or the month.");
         }
         VerificationPlan proof = VerificationPlan.of(observed, now);
-        if (Boolean.TRUE.equals(schedule.getSpec().getSuspend())) {
+        if (Boolean.TRUE.equals(schedule.getSpec().suspend)) {
             return new SchedulePlan(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), proof);
         }
         boolean busy = observed.backups().stream().anyMatch(SchedulePlan::isInFlight);
@@ -56,7 +54,7 @@ public record SchedulePlan(
         Optional<Backup> begin = due.map(time -> BackupResource.ofSchedule(
                 observed.tenancy(),
                 BackupNames.scheduled(observed.name(), time),
-                schedule.getSpec().getTableName(),
+                schedule.getSpec().tableName,
                 observed.name()));
         return new SchedulePlan(begin, due, times.next(now), outdated(observed, now), proof);
     }
@@ -95,8 +93,8 @@ public record SchedulePlan(
 
     private static boolean has(Backup backup, ConditionType type) {
         return backup.getStatus() != null
-                && backup.getStatus().getConditions() != null
-                && backup.getStatus().getConditions().stream()
+                && backup.getStatus().conditions != null
+                && backup.getStatus().conditions.stream()
                         .anyMatch(condition ->
                                 type.value().equals(condition.getType()) && "True".equals(condition.getStatus()));
     }
@@ -104,7 +102,7 @@ public record SchedulePlan(
     /** Runs up to this time have been handled, or predate the schedule. */
     private static Instant since(ObservedSchedule observed) {
         Instant created = Instant.parse(observed.schedule().getMetadata().getCreationTimestamp());
-        return Optional.ofNullable(observed.previousStatus().getLastScheduleDateTime())
+        return Optional.ofNullable(observed.previousStatus().lastScheduleDateTime)
                 .map(Instant::parse)
                 .filter(created::isBefore)
                 .orElse(created);
@@ -115,7 +113,7 @@ public record SchedulePlan(
      * all that is left if new ones fail. Nor does it include the last verified one while newer ones are unverified.
      */
     private static List<Backup> outdated(ObservedSchedule observed, Instant now) {
-        BackupRetention keep = observed.schedule().getSpec().getKeep();
+        BackupRetention keep = observed.schedule().getSpec().keep;
         if (keep == null) {
             return List.of();
         }
@@ -123,8 +121,8 @@ public record SchedulePlan(
                 .filter(SchedulePlan::isAvailable)
                 .filter(backup -> DeletionPolicy.of(backup).allowsDeletion())
                 .toList();
-        String verified = Boolean.TRUE.equals(observed.schedule().getSpec().getVerify())
-                ? observed.previousStatus().getLastVerifiedBackup()
+        String verified = Boolean.TRUE.equals(observed.schedule().getSpec().verify)
+                ? observed.previousStatus().lastVerifiedBackup
                 : null;
         return IntStream.range(1, available.size())
                 .filter(i -> keep.count() != null && i >= keep.count()
@@ -137,8 +135,7 @@ public record SchedulePlan(
     /** A resource that was recreated is younger than its backup. */
     private static boolean isOlder(Backup backup, Duration age, Instant now) {
         String created = Objects.requireNonNullElse(
-                backup.getStatus().getBackupCreationDateTime(),
-                backup.getMetadata().getCreationTimestamp());
+                backup.getStatus().backupCreationDateTime, backup.getMetadata().getCreationTimestamp());
         return Instant.parse(created).plus(age).isBefore(now);
     }
 }

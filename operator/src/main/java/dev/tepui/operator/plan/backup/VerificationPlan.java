@@ -70,15 +70,13 @@ public sealed interface VerificationPlan {
     record Drop(Table table) implements VerificationPlan {}
 
     static VerificationPlan of(ObservedSchedule observed, Instant now) {
-        boolean wanted = Boolean.TRUE.equals(observed.schedule().getSpec().getVerify());
+        boolean wanted = Boolean.TRUE.equals(observed.schedule().getSpec().verify);
         if (observed.proof().isPresent()) {
             return running(observed, observed.proof().get(), wanted, now);
         }
         return SchedulePlan.newestAvailable(observed.backups())
                 .filter(newest -> wanted)
-                .filter(newest -> !newest.getMetadata()
-                        .getName()
-                        .equals(observed.previousStatus().getLastProofBackup()))
+                .filter(newest -> !newest.getMetadata().getName().equals(observed.previousStatus().lastProofBackup))
                 .<VerificationPlan>map(Restore::new)
                 .orElseGet(None::new);
     }
@@ -87,7 +85,7 @@ public sealed interface VerificationPlan {
         if (table.getMetadata().getDeletionTimestamp() != null) {
             return new Wait(table);
         }
-        String name = table.getSpec().getRestoreFrom().backupRef().name();
+        String name = table.getSpec().restoreFrom.backupRef().name();
         Optional<Backup> backup = observed.backups().stream()
                 .filter(candidate -> candidate.getMetadata().getName().equals(name))
                 .filter(SchedulePlan::isAvailable)
@@ -109,8 +107,8 @@ public sealed interface VerificationPlan {
                     .<VerificationPlan>map(stalled -> new Failed(table, name, stalled.getMessage()))
                     .orElseGet(() -> new Wait(table));
         }
-        Long held = backup.get().getStatus().getItemCount();
-        Long found = table.getStatus().getItemCount();
+        Long held = backup.get().getStatus().itemCount;
+        Long found = table.getStatus().itemCount;
         return Objects.equals(held, found) || ready.get().plus(COUNTED_WITHIN).isBefore(now)
                 ? new Done(table, name, held, found)
                 : new Wait(table);
@@ -118,7 +116,7 @@ public sealed interface VerificationPlan {
 
     /** The condition of this type if it is True. */
     private static Optional<Condition> condition(Table table, ConditionType type) {
-        return Optional.ofNullable(table.getStatus()).map(status -> status.getConditions()).stream()
+        return Optional.ofNullable(table.getStatus()).map(status -> status.conditions).stream()
                 .flatMap(conditions -> conditions.stream())
                 .filter(condition -> type.value().equals(condition.getType()))
                 .filter(condition -> "True".equals(condition.getStatus()))

@@ -105,7 +105,7 @@ public sealed interface BootstrapCorrection {
                 .map(member -> observed.claims().get(member.claim()))
                 .filter(Objects::nonNull)
                 .toList();
-        String wanted = observed.pool().getSpec().getStorage().storageClassName();
+        String wanted = observed.pool().getSpec().storage.storageClassName();
         List<PersistentVolumeClaim> delete = left.stream()
                 .filter(claim -> !isTerminating(claim) && DataVolume.isEmpty(claim))
                 .filter(claim ->
@@ -123,7 +123,7 @@ public sealed interface BootstrapCorrection {
     static boolean matchesSpec(StatefulSet set, StoragePool pool) {
         Map<String, String> annotations = set.getMetadata().getAnnotations();
         String madeFor = annotations == null ? null : annotations.get(Annotations.FIXED_FINGERPRINT);
-        Optional<PoolZone> zone = pool.getSpec().getZones().stream()
+        Optional<PoolZone> zone = pool.getSpec().zones.stream()
                 .filter(wanted -> PoolNames.of(pool)
                         .statefulSet(wanted.name())
                         .equals(set.getMetadata().getName()))

@@ -69,7 +69,7 @@ public sealed interface BootstrapPlan {
     static BootstrapPlan decide(ObservedPool observed) {
         StoragePool pool = observed.pool();
         return Member.areBootstrapped(pool)
-                ? afterBootstrap(observed, pool.getStatus().getPoolID())
+                ? afterBootstrap(observed, pool.getStatus().poolID)
                 : beforeBootstrap(observed, pool);
     }
 
@@ -122,7 +122,7 @@ public sealed interface BootstrapPlan {
         Optional<List<String>> otherZones = observed.placement()
                 .map(placement -> Member.zonesIn(placement.members()))
                 .filter(zones -> !zones.equals(
-                        pool.getSpec().getZones().stream().map(PoolZone::name).toList()));
+                        pool.getSpec().zones.stream().map(PoolZone::name).toList()));
         if (otherZones.isPresent()) {
             return new Mismatch(
                     "The volumes hold the data of a pool with the zones " + String.join(", ", otherZones.get())
@@ -145,8 +145,7 @@ public sealed interface BootstrapPlan {
         if (!outdated.isEmpty()) {
             return new Restart(outdated);
         }
-        boolean settled =
-                pool.getStatus() != null && uid.equals(pool.getStatus().getPoolID());
+        boolean settled = pool.getStatus() != null && uid.equals(pool.getStatus().poolID);
         return settled ? new Form(uid, List.copyOf(observed.members().keySet())) : new Settle(uid);
     }
 

@@ -49,7 +49,7 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
     /** @param mayRestart whether a maintenance window allows restarts now */
     static CellScalingPlan decide(ObservedPool observed, BootstrapPlan formation, boolean mayRestart) {
         StoragePool pool = observed.pool();
-        int wanted = pool.getSpec().getCells();
+        int wanted = pool.getSpec().cells;
         int running = Member.cells(pool);
         if (!(formation instanceof BootstrapPlan.Formed)) {
             return new CellScalingPlan(Member.areBootstrapped(pool) ? running : wanted, Optional.empty(), 0, Set.of());
@@ -91,8 +91,7 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
     private static boolean isChangeRequested(StoragePool pool) {
         return PoolShape.recorded(pool)
                 .filter(state -> state.phase() != Phase.Blocked)
-                .filter(state -> !PoolShape.namesOf(state.zones())
-                                .equals(PoolShape.namesOf(pool.getSpec().getZones()))
+                .filter(state -> !PoolShape.namesOf(state.zones()).equals(PoolShape.namesOf(pool.getSpec().zones))
                         || state.requests().stream()
                                 .anyMatch(request -> request.claimUID() != null && !request.finished()))
                 .isPresent();
@@ -100,7 +99,7 @@ public record CellScalingPlan(int cells, Optional<PoolMembers> memberUpdate, int
 
     /** Whether the pool matches the spec, according to its reports. */
     public boolean isDone(StoragePool pool) {
-        return cells == pool.getSpec().getCells() && isAtRest(pool);
+        return cells == pool.getSpec().cells && isAtRest(pool);
     }
 
     /** Whether the pool has exactly the members that should run, and no group moves between them. */

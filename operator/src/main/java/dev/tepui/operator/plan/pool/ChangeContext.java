@@ -40,8 +40,7 @@ record ChangeContext(
     }
 
     boolean hasZonesOfSpec(List<PoolZone> zones) {
-        return PoolShape.namesOf(zones)
-                .equals(PoolShape.namesOf(observed.pool().getSpec().getZones()));
+        return PoolShape.namesOf(zones).equals(PoolShape.namesOf(observed.pool().getSpec().zones));
     }
 
     /** A change of zones precedes a replacement, unless it needs a member that is down until it has been replaced. */
@@ -49,8 +48,7 @@ record ChangeContext(
         List<Member> unhealthy = shape.members().stream()
                 .filter(member -> !safety.isHealthy(member))
                 .toList();
-        List<Member> next =
-                shape.changingTo(observed.pool().getSpec().getZones()).nextMembers();
+        List<Member> next = shape.changingTo(observed.pool().getSpec().zones).nextMembers();
         boolean needsReplacement = unhealthy.stream().allMatch(this::isRequested)
                 && unhealthy.stream().anyMatch(next::contains);
         return !hasZonesOfSpec(shape.zones()) && obstacles.missingConfirmation().isEmpty() && !needsReplacement;
@@ -164,7 +162,7 @@ record ChangeContext(
 
     /** A zone that is lost during a change must not block it, because its exchange is the next change. */
     Stream<Member> needed(List<Member> goal) {
-        List<String> wanted = PoolShape.namesOf(observed.pool().getSpec().getZones());
+        List<String> wanted = PoolShape.namesOf(observed.pool().getSpec().zones);
         List<String> lost = goal.stream()
                 .filter(member -> !wanted.contains(member.zone()) && !safety.hasStarted(member))
                 .map(Member::zone)

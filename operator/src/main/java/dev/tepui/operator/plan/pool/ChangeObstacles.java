@@ -38,7 +38,7 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Chan
 
     Optional<String> missingConfirmation() {
         int present = PoolShape.of(observed.pool()).zones().size();
-        int copies = observed.pool().getSpec().getZones().size();
+        int copies = observed.pool().getSpec().zones.size();
         return copies >= present || Annotations.confirmsCopies(observed.pool(), copies)
                 ? Optional.empty()
                 : Optional.of("spec.zones reduces the copies of the data from " + present + " to " + copies
@@ -121,7 +121,7 @@ record ChangeObstacles(ObservedPool observed, ReplacementRequests requests, Chan
     String leavingZone(PoolShape shape) {
         return shape.replaced()
                 .filter(member ->
-                        !PoolShape.namesOf(observed.pool().getSpec().getZones()).contains(member.zone()))
+                        !PoolShape.namesOf(observed.pool().getSpec().zones).contains(member.zone()))
                 .filter(member -> !observed.respondingHosts().contains(shape.standInHost()))
                 .map(member -> " The zone " + member.zone() + " can be removed only after this replacement. If the"
                         + " zone is lost, give other nodes its labels.")

@@ -109,7 +109,7 @@ record ChangeSafety(ObservedPool observed) {
         boolean hasOneZone = shape.zones().size() == 1;
         boolean moves = observed.placement().map(NodeStatus.Placement::change).isPresent();
         return shape.members().stream().allMatch(this::isHealthy)
-                && (hasOneZone && observed.pool().getSpec().getZones().size() > 1
+                && (hasOneZone && observed.pool().getSpec().zones.size() > 1
                         || moves && (hasOneZone || shape.nextZones().size() == 1));
     }
 

@@ -49,7 +49,7 @@ public record DesiredCells(int cells, String reason) {
      * Returns the new number of cells of a pool that is neither changing nor scaling; empty if it should not change.
      */
     static Optional<DesiredCells> of(ObservedPool observed, boolean volumesGrow) {
-        PoolAutoscaling bounds = observed.pool().getSpec().getAutoscaling();
+        PoolAutoscaling bounds = observed.pool().getSpec().autoscaling;
         return of(observed.loads(), bounds, volumesGrow, cellsForNodes(observed));
     }
 
@@ -95,7 +95,7 @@ public record DesiredCells(int cells, String reason) {
      * admission may add a limit that the spec does not show.
      */
     private static int cellsForNodes(ObservedPool observed) {
-        boolean gainsCpus = observed.pool().getSpec().getResources().getLimits().containsKey("cpu")
+        boolean gainsCpus = observed.pool().getSpec().resources.getLimits().containsKey("cpu")
                 || observed.statuses().stream()
                         .filter(member -> member.load() != null)
                         .allMatch(member -> new MemberRoom(observed, member).leavesCpusIdle());
@@ -109,11 +109,11 @@ public record DesiredCells(int cells, String reason) {
 
     /** Withdraws the cells of a self-managed pool that have not started, when no signal has needed them for a while. */
     static Optional<DesiredCells> withdrawn(ObservedPool observed) {
-        PoolAutoscaling bounds = observed.pool().getSpec().getAutoscaling();
+        PoolAutoscaling bounds = observed.pool().getSpec().autoscaling;
         List<PoolLoad> loads = observed.loads();
         int cells = Math.max(loads.getLast().cells(), bounds.minCells());
         boolean isUnneeded = observed.lacksCells()
-                && cells < observed.pool().getSpec().getCells()
+                && cells < observed.pool().getSpec().cells
                 && histories(loads, bounds).stream().allMatch(history -> history.wasNeverAboveFor(WITHDRAW_AFTER));
         return isUnneeded
                 ? Optional.of(new DesiredCells(cells, "the new members have not started, and are no longer needed"))
@@ -123,8 +123,8 @@ public record DesiredCells(int cells, String reason) {
     /** Explains why a self-managed pool does not add the cell that it needs now. */
     public static Optional<String> limitReached(ObservedPool observed) {
         StoragePool pool = observed.pool();
-        PoolAutoscaling bounds = pool.getSpec().getAutoscaling();
-        int present = pool.getSpec().getCells();
+        PoolAutoscaling bounds = pool.getSpec().autoscaling;
+        int present = pool.getSpec().cells;
         if (observed.loads().isEmpty() || observed.loads().getLast().cells() != present) {
             return Optional.empty();
         }
@@ -166,11 +166,11 @@ public record DesiredCells(int cells, String reason) {
      * the resource is replaced, or recreated on its volumes.
      */
     public static Optional<DesiredCells> initialCells(StoragePool pool) {
-        PoolAutoscaling bounds = pool.getSpec().getAutoscaling();
+        PoolAutoscaling bounds = pool.getSpec().autoscaling;
         if (bounds == null || appliedBy(pool).isPresent()) {
             return Optional.empty();
         }
-        int reported = pool.getSpec().getCells();
+        int reported = pool.getSpec().cells;
         boolean meant =
                 isAutoscalingActive(pool) && (reported != DEFAULT_CELLS || FieldOwners.isChosen(pool, CELLS, MANAGER));
         int present = meant ? reported : Math.max(reported, Member.cells(pool));
@@ -191,17 +191,14 @@ public record DesiredCells(int cells, String reason) {
 
     /** A client that writes a whole resource also writes the default of an omitted field. */
     public static Optional<String> scaledBy(StoragePool pool) {
-        int cells = pool.getSpec().getCells();
+        int cells = pool.getSpec().cells;
         return !PoolAutoscaling.isSelfManaged(pool) || Annotations.autoscalesFrom(pool, cells)
                 ? Optional.empty()
                 : FieldOwners.editors(pool, CELLS)
                         .filter(entry -> !MANAGER.equals(entry.getManager()))
                         .filter(entry -> "scale".equals(entry.getSubresource())
                                 || cells != DEFAULT_CELLS
-                                        && cells
-                                                != pool.getSpec()
-                                                        .getAutoscaling()
-                                                        .minCells())
+                                        && cells != pool.getSpec().autoscaling.minCells())
                         .map(entry -> entry.getManager())
                         .findFirst();
     }

@@ -2,7 +2,6 @@ package dev.tepui.operator.plan.pool;
 
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.RecoveryPlan;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.observe.ObservedPool;
 import java.util.Comparator;
@@ -26,8 +25,8 @@ public record ForcedRecovery(
         SortedMap<String, NodeStatus> reports =
                 formation instanceof BootstrapPlan.Formed ? reports(observed) : new TreeMap<>();
         long recorded = Optional.ofNullable(observed.pool().getStatus())
-                .filter(status -> !isSuccessor(formation, status.getPoolID()))
-                .map(StoragePoolStatus::getRecoveryEpoch)
+                .filter(status -> !isSuccessor(formation, status.poolID))
+                .map(status -> status.recoveryEpoch)
                 .orElse(0L);
         long epoch = reports.values().stream()
                 .mapToLong(node -> node.quorum().epoch())

@@ -71,7 +71,7 @@ public enum JointRestart {
     /** Until a StatefulSet's controller has seen a write, its revision is unknown, and the last decision holds. */
     private static boolean mayGetAnotherRelease(String name, List<ZoneRollout> zones, ObservedPool observed) {
         MemberPod pod = observed.pods().get(name);
-        String pinned = observed.pool().getSpec().getImage();
+        String pinned = observed.pool().getSpec().image;
         if (pod != null && pinned != null && pod.images().contains(pinned)) {
             return false;
         }

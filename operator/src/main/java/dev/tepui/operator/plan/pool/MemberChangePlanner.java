@@ -115,7 +115,7 @@ final class MemberChangePlanner {
             return act(Phase.Finishing, removal.get());
         }
         if (change.changesZonesFirst()) {
-            return tryStart(shape.changingTo(pool.getSpec().getZones()));
+            return tryStart(shape.changingTo(pool.getSpec().zones));
         }
         Optional<Member> next = change.outdatedMembers().stream()
                 .min(Comparator.comparing(safety::isHealthy).thenComparing(member -> !change.isRequested(member)));
@@ -188,10 +188,9 @@ final class MemberChangePlanner {
             // The scheduler has found the class, or it would not have looked for a node.
             return replaceInPlace(shape.replaced().orElseThrow());
         }
-        if (change.hasZonesOfSpec(shape.nextZones())
-                && !shape.nextZones().equals(pool.getSpec().getZones())) {
+        if (change.hasZonesOfSpec(shape.nextZones()) && !shape.nextZones().equals(pool.getSpec().zones)) {
             // The selector of a new zone has been corrected.
-            return start(shape.changingTo(pool.getSpec().getZones()));
+            return start(shape.changingTo(pool.getSpec().zones));
         }
         List<Member> goal = goesOn ? shape.nextMembers() : shape.members();
         List<Member> former = goesOn ? shape.members() : shape.nextMembers();

@@ -40,7 +40,7 @@ public final class PoolHold {
      * the spec may then lack data, so the pool continues with those of the record.
      */
     public static Optional<PoolRecord> interruptedChange(StoragePool pool, List<DataVolume> volumes) {
-        List<String> zones = PoolShape.namesOf(pool.getSpec().getZones());
+        List<String> zones = PoolShape.namesOf(pool.getSpec().zones);
         return changing(volumes.stream().filter(volume -> !volume.released()))
                 .filter(known -> zones.equals(
                                 PoolShape.namesOf(known.membership().zones()))
@@ -69,8 +69,7 @@ public final class PoolHold {
         Predicate<DataVolume> awaited = volume -> !volume.released()
                 || policy == RecoveryPolicy.Hold
                 || policy == RecoveryPolicy.Restore && volume.kept();
-        List<String> zones =
-                pool.getSpec().getZones().stream().map(PoolZone::name).toList();
+        List<String> zones = pool.getSpec().zones.stream().map(PoolZone::name).toList();
         boolean resumes = interruptedChange(pool, volumes).isPresent();
         boolean isSettled = !isChanging(volumes);
         Predicate<DataVolume> inZones = volume -> resumes || isSettled && zones.contains(volume.zone());

@@ -85,7 +85,7 @@ public record PoolPlan(
 
     /** @param lostVolumeAfter how long a member waits for a lost volume before it gets a new one */
     public static PoolPlan of(ObservedPool observed, DesiredPool desired, Instant now, Duration lostVolumeAfter) {
-        List<MaintenanceWindow> windows = observed.pool().getSpec().getMaintenanceWindows();
+        List<MaintenanceWindow> windows = observed.pool().getSpec().maintenanceWindows;
         GroupOutages outages = GroupOutages.of(observed.statuses());
         // The change may be the repair of a stopped group.
         boolean open =
@@ -175,7 +175,7 @@ public record PoolPlan(
             return Optional.empty();
         }
         if (isSettled && (isSelfManaged || volumes.expanding().isEmpty())) {
-            return DesiredCells.of(observed, volumes.canGrow(spec.getStorage().growth()));
+            return DesiredCells.of(observed, volumes.canGrow(spec.storage.growth()));
         }
         return isSelfManaged ? DesiredCells.withdrawn(observed) : Optional.empty();
     }
@@ -184,7 +184,7 @@ public record PoolPlan(
      * Members propagate the settings to each other, so one member with different settings triggers a pool-wide update.
      */
     private static Optional<SweepSettings> sweepSettings(ObservedPool observed) {
-        PoolTimeToLive spec = observed.pool().getSpec().getTimeToLive();
+        PoolTimeToLive spec = observed.pool().getSpec().timeToLive;
         SweepSettings wanted = new SweepSettings(spec.sweepRate(), spec.paused());
         boolean known = observed.statuses().stream()
                 .filter(NodeStatus::ready)
@@ -195,7 +195,7 @@ public record PoolPlan(
 
     /** Works like {@link #sweepSettings(ObservedPool)}. */
     private static Optional<Quotas> quotas(ObservedPool observed) {
-        PoolQuotas spec = Objects.requireNonNullElse(observed.pool().getSpec().getQuotas(), NO_QUOTAS);
+        PoolQuotas spec = Objects.requireNonNullElse(observed.pool().getSpec().quotas, NO_QUOTAS);
         Quotas wanted = new Quotas(
                 units(spec.table(), CapacityQuota::readCapacityUnits),
                 units(spec.table(), CapacityQuota::writeCapacityUnits),

@@ -4,7 +4,6 @@ import dev.tepui.admin.IntegrityState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.crd.v1alpha1.PoolIntegrity;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.observe.ObservedPool;
 import java.time.Instant;
@@ -35,7 +34,7 @@ public record RequestedPass(Instant since, List<String> hosts) {
     /** The request in the pool's status, unless the annotation has changed since. */
     public static Optional<PoolIntegrity.Request> recorded(StoragePool pool) {
         return Optional.ofNullable(pool.getStatus())
-                .map(StoragePoolStatus::getIntegrity)
+                .map(status -> status.integrity)
                 .map(PoolIntegrity::request)
                 .filter(request ->
                         Annotations.verificationRequestedAt(pool).equals(Optional.of(request.requestedAt())));

@@ -53,7 +53,7 @@ record StatefulSetChanges(ObservedPool observed, ChangeObstacles obstacles, Quan
     /** A PVC outlives a StatefulSet that is deleted with the CRDs, and the next stand-in would use it. */
     private Optional<Next> removeStandInClaim(PoolShape shape) {
         Member standIn = shape.standInMember();
-        String poolId = observed.pool().getStatus().getPoolID();
+        String poolId = observed.pool().getStatus().poolID;
         return standInClaim()
                 .filter(claim -> !claim.isMarkedForDeletion())
                 .filter(claim ->

@@ -27,8 +27,7 @@ final class SupersededClaims {
             ObservedPool observed, CellScalingPlan scaling, MemberChangePlan change) {
         StoragePool pool = observed.pool();
         ChangeSafety safety = new ChangeSafety(observed);
-        boolean deletesData =
-                PoolStorage.DELETE.equals(pool.getSpec().getStorage().whenScaled());
+        boolean deletesData = PoolStorage.DELETE.equals(pool.getSpec().storage.whenScaled());
         if (!Member.areBootstrapped(pool)
                 || safety.currentPlacement().isEmpty()
                 || !safety.areOnlyVoters(Member.of(pool))) {
@@ -68,7 +67,7 @@ final class SupersededClaims {
 
     private static boolean isLabelled(PersistentVolumeClaim claim, StoragePool pool) {
         return VolumeLabels.hasState(claim, State.Superseded)
-                && pool.getStatus().getPoolID().equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID));
+                && pool.getStatus().poolID.equals(VolumeLabels.get(claim, VolumeLabels.POOL_ID));
     }
 
     /** A StatefulSet that still runs the member would create the PVC again. That of a stand-in has its own step. */

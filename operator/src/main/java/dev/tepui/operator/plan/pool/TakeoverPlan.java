@@ -37,7 +37,7 @@ public record TakeoverPlan(List<String> lostPools, List<String> skip, List<Table
     public static TakeoverPlan of(StoragePool pool, RecoveryState state, List<Table> resources, Instant now) {
         Set<String> claimed = resources.stream()
                 .filter(table -> TableObserver.poolOf(table).equals(PoolNames.of(pool)))
-                .map(table -> table.getSpec().getTableName())
+                .map(table -> table.getSpec().tableName)
                 .collect(Collectors.toSet());
         List<HeldTable> unclaimed = state.isTakenOver() && wasReadyAt(pool, now.minus(MANIFEST_GRACE))
                 ? state.heldTables().stream()

@@ -3,7 +3,6 @@ package dev.tepui.operator.plan.pool;
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.PoolStorageStatus;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.volume.VolumeLabels;
 import dev.tepui.crd.volume.VolumeLabels.State;
 import dev.tepui.operator.naming.Member;
@@ -44,7 +43,7 @@ record VolumeGoal(ObservedPool observed) {
     boolean keepsRequest(PersistentVolumeClaim claim) {
         return !isSizeBelowRecord()
                 && Optional.ofNullable(observed.pool().getStatus())
-                        .map(StoragePoolStatus::getStorage)
+                        .map(status -> status.storage)
                         .map(PoolStorageStatus::size)
                         .filter(wanted -> VolumeSizePlan.isLess(wanted, VolumeLabels.requestedSize(claim)))
                         .isEmpty();
@@ -232,6 +231,6 @@ record VolumeGoal(ObservedPool observed) {
     }
 
     private PoolStorage spec() {
-        return observed.pool().getSpec().getStorage();
+        return observed.pool().getSpec().storage;
     }
 }

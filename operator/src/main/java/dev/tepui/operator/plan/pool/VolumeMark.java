@@ -32,16 +32,16 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
     /** The marks that are missing or outdated. They reflect the status, on which this reconciliation acts. */
     static List<VolumeMark> find(ObservedPool observed, MemberChangePlan change, Instant now) {
         StoragePool pool = observed.pool();
-        if (PoolShape.recorded(pool).isEmpty() || pool.getStatus().getPoolID() == null) {
+        if (PoolShape.recorded(pool).isEmpty() || pool.getStatus().poolID == null) {
             return List.of();
         }
         PoolShape shape = PoolShape.of(pool);
         PoolRecord wanted = new PoolRecord(
                 now.toEpochMilli(),
-                pool.getStatus().getPoolID(),
+                pool.getStatus().poolID,
                 shape.cells(),
                 shape.replacing() == null ? null : Member.podOf(shape.standInHost()),
-                pool.getStatus().getMembership().withoutProgress(),
+                pool.getStatus().membership.withoutProgress(),
                 Labels.isManagedByOperator(pool) ? PoolRecord.encode(pool.getSpec()) : null);
         Set<String> placed = new ChangeSafety(observed).currentPlacement().isEmpty()
                 ? Set.of()
@@ -76,7 +76,7 @@ public record VolumeMark(PersistentVolumeClaim claim, Map<String, String> labels
                 ? claim.getSpec().getDataSourceRef() == null
                         && Instant.parse(claim.getMetadata().getCreationTimestamp())
                                 .isAfter(Instant.parse(pool.getMetadata().getCreationTimestamp()))
-                : poolId.equals(pool.getStatus().getPoolID());
+                : poolId.equals(pool.getStatus().poolID);
     }
 
     private static State state(PersistentVolumeClaim claim, boolean serves, MemberChangePlan.Step step) {

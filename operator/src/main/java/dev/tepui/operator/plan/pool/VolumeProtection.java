@@ -97,6 +97,6 @@ public record VolumeProtection(StoragePool pool, PoolContent content, Duration u
     }
 
     private String poolId() {
-        return pool.getStatus().getPoolID();
+        return pool.getStatus().poolID;
     }
 }

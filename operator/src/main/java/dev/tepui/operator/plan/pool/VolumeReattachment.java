@@ -54,7 +54,7 @@ public record VolumeReattachment(List<PersistentVolume> reserve, List<Persistent
 
     /** The user's manifests create its PVC. One that has already got another volume keeps that. */
     private static List<PersistentVolume> objectStoreVolume(StoragePool pool, NamespaceVolumes found) {
-        Optional<String> name = Optional.ofNullable(pool.getSpec().getObjectStore())
+        Optional<String> name = Optional.ofNullable(pool.getSpec().objectStore)
                 .map(PoolObjectStore::volumeClaim)
                 .map(ObjectStoreClaim::claimName);
         List<PersistentVolume> kept = found.volumes().stream()

@@ -25,7 +25,7 @@ public record VolumeRepairPlan(Optional<LostVolume> rebuild, List<String> waitin
         if (lost.isEmpty()) {
             return new VolumeRepairPlan(Optional.empty(), List.of());
         }
-        PoolStorage storage = observed.pool().getSpec().getStorage();
+        PoolStorage storage = observed.pool().getSpec().storage;
         LostVolume first = lost.getFirst();
         List<String> others = observed.members().keySet().stream()
                 .filter(host -> !host.equals(first.host()) && !observed.isUnplaced(host))

@@ -43,7 +43,7 @@ public record VolumeSizePlan(
                 .filter(VolumeSizePlan::isBound)
                 .toList();
         VolumeGoal goal = new VolumeGoal(observed);
-        Quantity size = goal.shrinks() ? observed.pool().getSpec().getStorage().size() : size(observed, goal, claims);
+        Quantity size = goal.shrinks() ? observed.pool().getSpec().storage.size() : size(observed, goal, claims);
         // Kubernetes lets a request decrease only while it stays above the capacity.
         List<PersistentVolumeClaim> patches = claims.stream()
                 .filter(claim -> !goal.isIncreaseUnrecorded())
@@ -66,7 +66,7 @@ public record VolumeSizePlan(
     }
 
     private static Quantity size(ObservedPool observed, VolumeGoal goal, List<PersistentVolumeClaim> claims) {
-        PoolStorage storage = observed.pool().getSpec().getStorage();
+        PoolStorage storage = observed.pool().getSpec().storage;
         Quantity size = storage.size();
         for (PersistentVolumeClaim claim : claims) {
             Quantity kept = goal.keepsRequest(claim) ? requestedSize(claim) : granted(claim);

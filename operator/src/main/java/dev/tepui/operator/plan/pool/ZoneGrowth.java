@@ -45,7 +45,7 @@ public record ZoneGrowth(String part, ObjectNode fields, String reason) {
     static Optional<ZoneGrowth> decide(ObservedPool observed, boolean isSettled, Instant now) {
         StoragePool pool = observed.pool();
         if (!PoolAutoscaling.isSelfManaged(pool)
-                || pool.getSpec().getAutoscaling().zones() == null
+                || pool.getSpec().autoscaling.zones() == null
                 || !Member.areBootstrapped(pool)) {
             return Optional.empty();
         }

@@ -21,7 +21,7 @@ final class MigrationChange {
 
     /** Whether the pool has the migration of the spec. Null stands for no migration. */
     static boolean isNone(Table table, MigrationState present) {
-        Migration wanted = table.getSpec().getMigration();
+        Migration wanted = table.getSpec().migration;
         if (present == null || present.removed()) {
             return wanted == null && !discardsLateChanges(table, present);
         }
@@ -31,7 +31,7 @@ final class MigrationChange {
 
     /** The member of the declaration: JSON's null to remove a migration, and empty if neither side has one. */
     static Optional<JsonNode> declaration(Table table, MigrationState present) {
-        Migration wanted = table.getSpec().getMigration();
+        Migration wanted = table.getSpec().migration;
         if (wanted != null) {
             return Optional.of(JSON.valueToTree(normalize(wanted)));
         }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.PoolPeer;
 import dev.tepui.crd.v1alpha1.StoragePool;
-import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.operator.naming.Annotations;
 import dev.tepui.operator.naming.Tenancy;
@@ -40,7 +39,7 @@ final class OtherRegions {
         StoragePool pool = observed.pool().get();
         ArrayNode others = known.putArray(MEMBER);
         for (JsonNode replica : wanted.get(MEMBER)) {
-            if (!pool.getSpec().getRegion().equals(replica.path("RegionName").asText())) {
+            if (!pool.getSpec().region.equals(replica.path("RegionName").asText())) {
                 others.add(replica);
             }
         }
@@ -61,7 +60,7 @@ final class OtherRegions {
                 .path(MEMBER)
                 .valueStream()
                 .map(replica -> replica.path("RegionName").asText())
-                .filter(region -> !region.equals(pool.getSpec().getRegion()))
+                .filter(region -> !region.equals(pool.getSpec().region))
                 .toList();
     }
 
@@ -119,7 +118,7 @@ final class OtherRegions {
     }
 
     static boolean isReachable(StoragePool pool, String region) {
-        return Optional.ofNullable(pool.getStatus()).map(StoragePoolStatus::getRegions).stream()
+        return Optional.ofNullable(pool.getStatus()).map(status -> status.regions).stream()
                 .flatMap(List::stream)
                 .anyMatch(known -> region.equals(known.region()) && Boolean.TRUE.equals(known.reachable()));
     }

@@ -79,7 +79,7 @@ public sealed interface PlaceholderPlan {
         }
         boolean canRestore = held.backupArn() != null
                 && held.regions().isEmpty()
-                && observed.table().getSpec().getRestoreInPlace() == null;
+                && observed.table().getSpec().restoreInPlace == null;
         if (canRestore && policy == RecoveryPolicy.Restore) {
             return new Remove(written);
         }

@@ -52,7 +52,7 @@ public final class RequestedProtection {
         this.tenancy = tenancy;
         pitr = hasPitr(effective.definition());
         otherRegions = OtherRegions.of(effective.definition(), pool);
-        SseSpecification sse = spec.getSseSpecification();
+        SseSpecification sse = spec.sseSpecification;
         encryption = sse != null && Boolean.TRUE.equals(sse.enabled());
         policy = effective.hasPolicy();
     }
@@ -105,7 +105,7 @@ public final class RequestedProtection {
     /** One message for each protection that the pool's spec does not provide. */
     public List<String> unavailableInPool() {
         List<String> causes = new ArrayList<>();
-        if (pitr && pool.getSpec().getObjectStore() == null) {
+        if (pitr && pool.getSpec().objectStore == null) {
             causes.add("Point-in-time recovery needs an object store. " + remedy("set spec.objectStore")
                     + ", or disable it in spec.continuousBackups.");
         }
@@ -121,7 +121,7 @@ public final class RequestedProtection {
                     + remedy("add the region to spec.peers")
                     + ", or remove it from spec.tableReplicas or the GlobalTable.");
         }
-        if (encryption && pool.getSpec().getEncryption() == null) {
+        if (encryption && pool.getSpec().encryption == null) {
             causes.add("The pool does not encrypt its files. " + remedy("set spec.encryption")
                     + ", or remove spec.sseSpecification.");
         }
@@ -158,8 +158,8 @@ public final class RequestedProtection {
     }
 
     private boolean enforcesPolicies() {
-        return pool.getStatus().getAccess() != null
-                && Authentication.REQUIRED.equals(pool.getStatus().getAccess().authentication());
+        return pool.getStatus().access != null
+                && Authentication.REQUIRED.equals(pool.getStatus().access.authentication());
     }
 
     /** Whether the Table has been Ready with its current spec. An unreachable pool changes only True to Unknown. */

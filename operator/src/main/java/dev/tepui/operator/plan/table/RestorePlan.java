@@ -45,10 +45,8 @@ public sealed interface RestorePlan {
 
     /** A failed lookup of the source must not cancel its restore, but a changed source must, even if it is missing. */
     private static boolean isSourceUnchanged(Table table) {
-        RestoreInPlaceStatus begun =
-                table.getStatus() == null ? null : table.getStatus().getRestoreInPlace();
+        RestoreInPlaceStatus begun = table.getStatus() == null ? null : table.getStatus().restoreInPlace;
         return begun != null
-                && new RestoreInPlace(begun.from(), begun.tableID())
-                        .equals(table.getSpec().getRestoreInPlace());
+                && new RestoreInPlace(begun.from(), begun.tableID()).equals(table.getSpec().restoreInPlace);
     }
 }

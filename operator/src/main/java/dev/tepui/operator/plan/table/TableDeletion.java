@@ -82,7 +82,7 @@ public sealed interface TableDeletion {
         if (problem.isPresent()) {
             return new Blocked(ConditionReason.UNKNOWN_DELETION_POLICY, problem.get());
         }
-        if (Boolean.TRUE.equals(observed.table().getSpec().getDeletionProtectionEnabled())) {
+        if (Boolean.TRUE.equals(observed.table().getSpec().deletionProtectionEnabled)) {
             return deletionProtected();
         }
         if (retains) {

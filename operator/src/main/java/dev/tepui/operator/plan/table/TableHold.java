@@ -49,7 +49,7 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
 
     private Optional<RestoreOrigin> origin(RecoveryState state) {
         Optional<HeldTable> held = state.heldTables().stream()
-                .filter(table -> table.name().equals(spec.getTableName()))
+                .filter(table -> table.name().equals(spec.tableName))
                 .findFirst();
         if (state.searched() && held.isEmpty()) {
             return originByStatus();
@@ -119,19 +119,18 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
         if (status == null) {
             return false;
         }
-        boolean wasInAnotherPool = status.getPoolID() != null
-                && !status.getPoolID().equals(pool().getStatus().getPoolID());
-        boolean wasRestored = status.getRestoreSummary() != null
-                && Boolean.FALSE.equals(status.getRestoreSummary().restoreInProgress());
+        boolean wasInAnotherPool = status.poolID != null && !status.poolID.equals(pool().getStatus().poolID);
+        boolean wasRestored =
+                status.restoreSummary != null && Boolean.FALSE.equals(status.restoreSummary.restoreInProgress());
         return wasInAnotherPool
                 || wasRestored
-                || status.getTableID() != null && observed.origin().isEmpty();
+                || status.tableID != null && observed.origin().isEmpty();
     }
 
     /** Such a table serves only after the other regions have sent their items. */
     private boolean hasReplicaInPeer() {
-        return spec.getTableReplicas() != null
-                && hasPeerIn(spec.getTableReplicas().stream()
+        return spec.tableReplicas != null
+                && hasPeerIn(spec.tableReplicas.stream()
                         .map(TableReplica::regionName)
                         .toList());
     }
@@ -162,23 +161,23 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     }
 
     private boolean isFilledByPeer(HeldTable held) {
-        return spec.getTableReplicas() != null
-                && spec.getTableReplicas().stream()
+        return spec.tableReplicas != null
+                && spec.tableReplicas.stream()
                         .anyMatch(replica -> replica.regionName().equals(held.peer()));
     }
 
     /** A restore or import that a client has requested from this pool, rather than from its predecessor. */
     private boolean isRequestedBySdk() {
         Table table = observed.table();
-        return spec.getRestoreFrom() != null
+        return spec.restoreFrom != null
                 && Labels.isManagedByOperator(table)
-                && (table.getStatus() == null || table.getStatus().getTableID() == null);
+                && (table.getStatus() == null || table.getStatus().tableID == null);
     }
 
     /** Any other {@code restoreFrom} may be left from the table's first creation, and would bring back stale items. */
     private boolean asksForLatest() {
-        RestoreSource source = spec.getRestoreFrom();
-        return source != null && spec.getTableName().equals(source.tableName()) && source.time() == null;
+        RestoreSource source = spec.restoreFrom;
+        return source != null && spec.tableName.equals(source.tableName()) && source.time() == null;
     }
 
     private StoragePool pool() {

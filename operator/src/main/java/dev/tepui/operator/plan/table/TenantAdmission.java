@@ -48,7 +48,7 @@ public final class TenantAdmission {
     /** Whether the namespace has no access, and gets none without the pool's owner. */
     public static boolean isDenied(Tenancy tenancy, Optional<StoragePool> pool) {
         return tenancy.isTenant()
-                && (pool.map(found -> found.getSpec().getSharing()).isEmpty()
+                && (pool.map(found -> found.getSpec().sharing).isEmpty()
                         || pool.flatMap(tenancy::statusIn)
                                 .filter(status -> !status.hasAccount())
                                 .isPresent());

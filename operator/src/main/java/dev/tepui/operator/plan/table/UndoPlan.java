@@ -82,8 +82,8 @@ public sealed interface UndoPlan {
     /** A resource that has had a table never gets an earlier one of the same name. */
     private static boolean isOf(Table table, KeptState kept) {
         TableSpec spec = table.getSpec();
-        String had = table.getStatus() == null ? null : table.getStatus().getTableID();
-        return kept.name().equals(spec.getTableName())
+        String had = table.getStatus() == null ? null : table.getStatus().tableID;
+        return kept.name().equals(spec.tableName)
                 && (had == null || had.equals(kept.id()))
                 && DeletionNote.of(table).accepts(kept)
                 && (kept.definition() == null
@@ -92,11 +92,11 @@ public sealed interface UndoPlan {
 
     /** The names and types of the key attributes, by their role. */
     private static Map<KeyType, List<AttributeDefinition>> keyOf(TableSpec spec) {
-        return spec.getKeySchema().stream()
+        return spec.keySchema.stream()
                 .collect(Collectors.groupingBy(
                         KeySchemaElement::keyType,
                         Collectors.flatMapping(
-                                element -> spec.getAttributeDefinitions().stream()
+                                element -> spec.attributeDefinitions.stream()
                                         .filter(attribute ->
                                                 attribute.attributeName().equals(element.attributeName())),
                                 Collectors.toList())));
@@ -111,8 +111,8 @@ public sealed interface UndoPlan {
         }
         return ObservedBackup.arnOf(backup)
                 .map(arn -> arn.endsWith("/" + kept.id()))
-                .orElseGet(() -> kept.name().equals(backup.getSpec().getBackupName())
-                        && kept.tableName().equals(backup.getSpec().getTableName())
+                .orElseGet(() -> kept.name().equals(backup.getSpec().backupName)
+                        && kept.tableName().equals(backup.getSpec().tableName)
                         && DeletionNote.of(backup).accepts(kept));
     }
 

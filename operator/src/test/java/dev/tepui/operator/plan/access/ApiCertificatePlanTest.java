@@ -33,8 +33,8 @@ class ApiCertificatePlanTest {
     void shouldIssueNothingThatTheClientsOrMembersOfAnotherPoolTrust() {
         reconcile();
         StoragePool other = pool("other");
-        other.getSpec()
-                .setTls(new PoolTls(true, null, List.of("default.shop.svc", "tepui-operator.tepui-system.svc"), null));
+        other.getSpec().tls =
+                new PoolTls(true, null, List.of("default.shop.svc", "tepui-operator.tepui-system.svc"), null);
         Map<String, String> forged = new HashMap<>();
 
         reconcile(other, forged);
@@ -61,7 +61,7 @@ class ApiCertificatePlanTest {
         assertThat(passDays(89)).isFalse();
         assertThat(passDays(1)).isTrue();
 
-        pool.getSpec().setTls(new PoolTls(true, null, List.of("*.example.com"), null));
+        pool.getSpec().tls = new PoolTls(true, null, List.of("*.example.com"), null);
         assertThat(reconcile()).isTrue();
         secret.put("tls.crt", "nonsense");
         assertThat(reconcile()).isTrue();

@@ -90,7 +90,7 @@ class CredentialsPlanTest {
         Secret source = labelled("source", "AWS_ACCESS_KEY_ID", "id");
         assertThat(CredentialsPlan.of(observed(List.of(orders), source)).file()).isPresent();
 
-        orders.getStatus().setMigration(null);
+        orders.getStatus().migration = null;
 
         assertThat(CredentialsPlan.of(observed(List.of(orders), source)).file()).isEmpty();
     }
@@ -287,7 +287,7 @@ class CredentialsPlanTest {
         Table table = Serialization.unmarshal(
                 "metadata: {name: %1$s, namespace: shop, uid: uid-%1$s}\nspec: {%2$s}".formatted(name, spec),
                 Table.class);
-        table.getSpec().setTableName(name);
+        table.getSpec().tableName = name;
         return table;
     }
 

@@ -35,9 +35,9 @@ class PeerPlanTest {
 
     private static StoragePool pool(PoolPeer... others) {
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setRegion("eu-west-1");
+        spec.region = "eu-west-1";
         PoolPeer own = new PoolPeer("eu-west-1", "tepui.eu.example.com:8030", new LocalReference("eu"));
-        spec.setPeers(Stream.concat(Stream.of(own), Arrays.stream(others)).toList());
+        spec.peers = Stream.concat(Stream.of(own), Arrays.stream(others)).toList();
         StoragePool pool = new StoragePool();
         pool.setSpec(spec);
         return pool;
@@ -121,7 +121,7 @@ class PeerPlanTest {
         assertThat(PeerPlan.suits(pool(), read, NOW.plus(Duration.ofDays(91)))).isFalse();
 
         StoragePool corrected = pool();
-        corrected.getSpec().setRegion("eu-west-2");
+        corrected.getSpec().region = "eu-west-2";
         assertThat(PeerPlan.suits(corrected, read, NOW)).isFalse();
 
         RegionIdentity unknownPeer =

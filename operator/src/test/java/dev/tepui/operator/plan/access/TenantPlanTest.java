@@ -208,7 +208,7 @@ class TenantPlanTest {
         assertThat(TenantAdmission.awaitingKey(admitted, pool, members.subList(0, 1)))
                 .isEqualTo(admitted);
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus().setTenants(List.of(admitted));
+        pool.getStatus().tenants = List.of(admitted);
         assertThat(TenantAdmission.awaitingKey(admitted, pool, members)).isEqualTo(admitted);
     }
 
@@ -216,9 +216,8 @@ class TenantPlanTest {
     void shouldBlockTheDeletionOfAPoolWithTablesOfATenant() {
         StoragePool pool = pool(ALL);
         pool.setStatus(new StoragePoolStatus());
-        pool.getStatus()
-                .setTenants(
-                        plan(ALL, holding("gone", "earlier", State.RETIRED, 1)).statuses());
+        pool.getStatus().tenants =
+                plan(ALL, holding("gone", "earlier", State.RETIRED, 1)).statuses();
 
         assertThat(PoolDeletion.decide(new ObservedPoolDeletion(pool, List.of(), Optional.empty(), false)))
                 .asString()

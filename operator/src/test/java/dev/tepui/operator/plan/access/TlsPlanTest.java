@@ -49,8 +49,8 @@ class TlsPlanTest {
         pool.getMetadata().setName("default");
         pool.getMetadata().setAnnotations(Map.of());
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setZones(List.of(new PoolZone("a", null)));
-        spec.setTls(new PoolTls(true, null, List.of("orders.example.com"), null));
+        spec.zones = List.of(new PoolZone("a", null));
+        spec.tls = new PoolTls(true, null, List.of("orders.example.com"), null);
         pool.setSpec(spec);
         members = MemberTls.begin(certificates.member("default", TlsPlan.namesOfMembers(pool)), false);
     }
@@ -126,7 +126,7 @@ class TlsPlanTest {
 
     @Test
     void shouldKeepTlsWhenTheSpecOmitsIt() {
-        pool.getSpec().setTls(null);
+        pool.getSpec().tls = null;
 
         assertThat(plan(NOW).step()).isEmpty();
         assertThat(plan(NOW).isMounted(pool)).isTrue();
@@ -156,7 +156,7 @@ class TlsPlanTest {
 
         assertThat(TlsPlan.isSettled(open, responding(used(open), zones))).isTrue();
         assertThat(TlsPlan.isSettled(open, responding(plainly, zones))).isFalse();
-        pool.getSpec().setTls(new PoolTls(false, null, null, null));
+        pool.getSpec().tls = new PoolTls(false, null, null, null);
         assertThat(TlsPlan.isSettled(open, responding(plainly, zones)))
                 .as("during the rollback")
                 .isTrue();

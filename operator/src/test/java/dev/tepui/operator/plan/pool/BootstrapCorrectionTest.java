@@ -182,8 +182,8 @@ class BootstrapCorrectionTest {
 
     private static StoragePool pool(String storageClass, String... zones) {
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setZones(Stream.of(zones).map(name -> new PoolZone(name, null)).toList());
-        spec.setStorage(new PoolStorage(null, storageClass, null, null, null));
+        spec.zones = Stream.of(zones).map(name -> new PoolZone(name, null)).toList();
+        spec.storage = new PoolStorage(null, storageClass, null, null, null);
         StoragePool pool = new StoragePool();
         pool.setMetadata(new ObjectMetaBuilder()
                 .withNamespace("shop")

@@ -44,7 +44,7 @@ class BootstrapPlanTest {
     @Test
     void shouldFreezeTheSpecFirst() {
         ObservedPool observed = observed(false);
-        observed.pool().getStatus().setPoolID(null);
+        observed.pool().getStatus().poolID = null;
 
         assertThat(BootstrapPlan.decide(observed)).isEqualTo(new BootstrapPlan.Settle(UID));
     }
@@ -54,7 +54,7 @@ class BootstrapPlanTest {
     void shouldRestartMembersWithAnOutdatedMemberList() {
         ObservedPool observed = observed(false);
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setZones(List.of(new PoolZone("a", null)));
+        spec.zones = List.of(new PoolZone("a", null));
         observed.pool().setSpec(spec);
         String now = "a/" + Member.hosts(observed.pool()).getFirst();
         Map<String, NodeResponse<NodeStatus>> members =
@@ -102,7 +102,7 @@ class BootstrapPlanTest {
         List<String> hosts = List.of("a0", "a1", "b0", "b1", "c0", "c1");
         PoolAccess access = new PoolAccess("default", null, hosts, 8020, "secret", null);
         StoragePool pool = observed(false).pool();
-        pool.getStatus().setCells(2);
+        pool.getStatus().cells = 2;
         List.of("a0", "a1", "b0", "c0").forEach(host -> nodes.formed.put(host, UID));
 
         assertThat(BootstrapPlan.decide(asking(pool, nodes.statuses(access))))
@@ -128,11 +128,11 @@ class BootstrapPlanTest {
         ObservedPool observed = asking(
                 pool, Map.of("a", new NodeResponse.Ok<>(new ObjectMapper().convertValue(status, NodeStatus.class))));
 
-        pool.getSpec()
-                .setZones(HOSTS.stream().map(zone -> new PoolZone(zone, null)).toList());
+        pool.getSpec().zones =
+                HOSTS.stream().map(zone -> new PoolZone(zone, null)).toList();
         assertThat(BootstrapPlan.decide(observed)).isInstanceOf(BootstrapPlan.Mismatch.class);
 
-        pool.getSpec().setZones(List.of(new PoolZone("a", null)));
+        pool.getSpec().zones = List.of(new PoolZone("a", null));
         assertThat(BootstrapPlan.decide(observed)).isEqualTo(new BootstrapPlan.Formed("older"));
     }
 
@@ -202,7 +202,7 @@ class BootstrapPlanTest {
     private BootstrapPlan decide(PoolRecovery recovery) {
         ObservedPool observed = observed(true);
         observed.pool().setSpec(new StoragePoolSpec());
-        observed.pool().getSpec().setObjectStore(new PoolObjectStore(null, null, null, recovery, null, null, null));
+        observed.pool().getSpec().objectStore = new PoolObjectStore(null, null, null, recovery, null, null, null);
         return BootstrapPlan.decide(observed);
     }
 
@@ -211,9 +211,9 @@ class BootstrapPlanTest {
         pool.setMetadata(
                 new ObjectMetaBuilder().withName("default").withUid(UID).build());
         StoragePoolStatus status = new StoragePoolStatus();
-        status.setFormed(formedOnce);
-        status.setCells(1);
-        status.setPoolID(UID);
+        status.formed = formedOnce;
+        status.cells = 1;
+        status.poolID = UID;
         pool.setStatus(status);
         return asking(pool, nodes.statuses(ACCESS));
     }

@@ -45,8 +45,8 @@ class DrainingZoneTest {
         pool.getMetadata().setName("default");
         pool.getMetadata().setNamespace("shop");
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setZones(zones.stream().map(name -> new PoolZone(name, null)).toList());
-        spec.setCells(cells);
+        spec.zones = zones.stream().map(name -> new PoolZone(name, null)).toList();
+        spec.cells = cells;
         pool.setSpec(spec);
         Map<String, MemberPod> pods = homeless.stream()
                 .collect(Collectors.toMap(

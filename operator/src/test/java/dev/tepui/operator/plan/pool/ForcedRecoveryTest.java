@@ -130,7 +130,7 @@ class ForcedRecoveryTest {
 
     @Test
     void shouldOfferFencedMembersAsSurvivorsOnlyWhenNoNewerDataResponds() {
-        pool.getStatus().setRecoveryEpoch(1L);
+        pool.getStatus().recoveryEpoch = 1L;
         stalls("a", 0, log(-1, 9, 99), log(0, 9, 99));
         stalls("b", 0, log(-1, 9, 99), log(0, 9, 98));
         reports("c", new QuorumState(1, "placement", GROUPS, List.of(), null), "LEADER");
@@ -144,8 +144,8 @@ class ForcedRecoveryTest {
 
     @Test
     void shouldStartASuccessorAtTheFirstEpoch() {
-        pool.getStatus().setRecoveryEpoch(1L);
-        pool.getStatus().setPoolID("id");
+        pool.getStatus().recoveryEpoch = 1L;
+        pool.getStatus().poolID = "id";
         assertThat(decide().epoch()).isEqualTo(1);
         assertThat(decide(new BootstrapPlan.DataLost()).epoch()).isEqualTo(1);
         assertThat(decide(new BootstrapPlan.Form("successor", List.of())).epoch())

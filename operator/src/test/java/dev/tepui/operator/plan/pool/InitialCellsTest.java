@@ -26,15 +26,14 @@ class InitialCellsTest {
     }
 
     private void allow(int min, int max) {
-        pool.getSpec().setAutoscaling(new PoolAutoscaling(min, max, null, null));
+        pool.getSpec().autoscaling = new PoolAutoscaling(min, max, null, null);
     }
 
     private void follow() {
-        pool.getStatus()
-                .setConditions(List.of(new ConditionBuilder()
-                        .withType("Autoscaling")
-                        .withStatus("True")
-                        .build()));
+        pool.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType("Autoscaling")
+                .withStatus("True")
+                .build());
     }
 
     /** Records the manager and operation that wrote {@code spec.cells}, as the API server does. */
@@ -53,31 +52,31 @@ class InitialCellsTest {
 
         allow(2, 4);
         assertThat(cells()).contains(2);
-        pool.getSpec().setCells(2);
+        pool.getSpec().cells = 2;
         assertThat(cells()).isEmpty();
     }
 
     /** The API server replaces a number that is no longer applied with the default. */
     @Test
     void shouldKeepTheCellsWhenTheManifestOmitsThem() {
-        pool.getStatus().setCells(3);
+        pool.getStatus().cells = 3;
         allow(1, 4);
         assertThat(cells()).contains(3);
     }
 
     @Test
     void shouldLetAnAutoscaledPoolShrink() {
-        pool.getStatus().setCells(3);
+        pool.getStatus().cells = 3;
         follow();
         allow(1, 4);
-        pool.getSpec().setCells(2);
+        pool.getSpec().cells = 2;
         assertThat(cells()).isEmpty();
     }
 
     /** Helm removes the number, {@code kubectl replace} drops it, and a new resource on old volumes has none. */
     @Test
     void shouldDistinguishADefaultFromAChosenNumber() {
-        pool.getStatus().setCells(3);
+        pool.getStatus().cells = 3;
         follow();
         allow(1, 4);
         assertThat(cells()).contains(3);

@@ -229,7 +229,7 @@ class OutageRolloutTest {
                 PoolVolumes.NONE,
                 List.of(),
                 ObservedGrowth.NONE);
-        int cells = pool.getSpec().getCells();
+        int cells = pool.getSpec().cells;
         MemberStates states = MemberStates.of(
                 observed,
                 new BootstrapPlan.Formed("id"),

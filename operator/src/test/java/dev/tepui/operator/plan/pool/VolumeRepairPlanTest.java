@@ -64,7 +64,7 @@ class VolumeRepairPlanTest {
     private VolumeRepairPlan decide(BootstrapPlan formation, Duration later) {
         StoragePool pool = new StoragePool();
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setStorage(new PoolStorage(null, null, null, whenLost, null));
+        spec.storage = new PoolStorage(null, null, null, whenLost, null);
         pool.setSpec(spec);
         ObservedPool observed = new ObservedPool(
                 pool,

@@ -71,7 +71,7 @@ class VolumeSizePlanTest {
     private VolumeSizePlan decide(String size, PoolStorageGrowth growth) {
         StoragePool pool = new StoragePool();
         StoragePoolSpec spec = new StoragePoolSpec();
-        spec.setStorage(new PoolStorage(new Quantity(size), null, null, null, growth));
+        spec.storage = new PoolStorage(new Quantity(size), null, null, null, growth);
         pool.setSpec(spec);
         return VolumeSizePlan.decide(new ObservedPool(
                 pool,

@@ -6,7 +6,6 @@ import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.Table;
-import dev.tepui.crd.v1alpha1.TableSpec;
 import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.naming.Labels;
 import dev.tepui.operator.naming.PoolNames;
@@ -191,7 +190,7 @@ class TableHoldTest {
         Instant later = READY_SINCE.plusSeconds(30);
 
         assertThat(plan("Restore", "held", List.of(), later).create())
-                .extracting(TableSpec::getTableName)
+                .extracting(spec -> spec.tableName)
                 .containsExactly("orders");
         assertThat(plan("Skip", "held", List.of(), later).skip()).containsExactly("orders");
         assertThat(List.of(
@@ -215,7 +214,7 @@ class TableHoldTest {
     private static ObservedTable observed(Table table, String policy, NodeResponse<TableState> inPool) {
         StoragePool pool = pool(policy);
         Optional<RestoreOrigin> ofSpec =
-                Optional.ofNullable(table.getSpec().getRestoreFrom()).map(source -> new RestoreOrigin.Known(null));
+                Optional.ofNullable(table.getSpec().restoreFrom).map(source -> new RestoreOrigin.Known(null));
         return new ObservedTable(
                 table,
                 PoolNames.of(pool),

@@ -62,7 +62,7 @@ class UndoPlanTest {
     private static KeptState kept(String id, Table deleted, Double evictedAt) {
         ObjectNode definition =
                 evictedAt == null ? EffectiveDefinition.of(deleted.getSpec()).definition() : null;
-        String name = deleted.getSpec().getTableName();
+        String name = deleted.getSpec().tableName;
         return new KeptState(
                 KeptState.Kind.TABLE,
                 id,
