@@ -20,9 +20,9 @@ final class ServerBundler {
     private static final Pattern UNUSED_JAR =
             Pattern.compile("(kubernetes-model-(?!core-|common-)|kafka-clients-|lz4-java-|opentelemetry-).*");
 
-    /** RocksDB's jar has 15 native libraries of about 6 MB each. docs/testing.md lists the platforms that remain. */
+    /** Native libraries of RocksDB and Zstandard. docs/testing.md lists the platforms that remain. */
     private static final Pattern UNUSED_LIBRARY =
-            Pattern.compile("/librocksdbjni-(?!linux64\\.|linux64-musl\\.|linux-aarch64\\.|osx-).*");
+            Pattern.compile("/librocksdbjni-(?!linux64\\.|linux64-musl\\.|linux-aarch64\\.|osx-).*|/(?!darwin/|linux/amd64/|linux/aarch64/).*/libzstd-jni-.*");
 
     public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
         Path cli = Path.of(arguments[0]);
@@ -42,7 +42,7 @@ final class ServerBundler {
             String name = source.getFileName().toString();
             if (!UNUSED_JAR.matcher(name).matches()) {
                 Path copy = Files.copy(source, output.resolve(name));
-                if (name.startsWith("rocksdbjni-")) {
+                if (name.matches("(rocksdbjni|zstd-jni)-.*")) {
                     removeUnusedLibraries(copy);
                 }
                 index.append(sha256(copy) + " " + Files.size(copy) + " " + name + "\n");
@@ -53,8 +53,8 @@ final class ServerBundler {
 
     /** The zip file system copies the remaining entries without compressing them again. */
     private static void removeUnusedLibraries(Path jar) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(jar)) {
-            for (Path entry : list(zip.getPath("/"))) {
+        try (FileSystem zip = FileSystems.newFileSystem(jar); Stream<Path> entries = Files.walk(zip.getPath("/"))) {
+for (Path entry : entries.toList()) {
                 if (UNUSED_LIBRARY.matcher(entry.toString()).matches()) {
                     Files.delete(entry);
                 }
