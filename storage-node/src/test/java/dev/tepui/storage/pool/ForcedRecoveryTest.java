@@ -175,9 +175,7 @@ class ForcedRecoveryTest {
 
     /** The only group begins on the first cell. */
     private void form(int cells) {
-        pool = new PoolInProcess(root, 3, cells).form();
-        // With two cells in use, the pool would split the group.
-        pool.change(new Command.PlacePool(pool.nodes.getFirst().placement().members(), 1, 1));
+        pool = new PoolInProcess(root, 3, cells).form(1);
         pool.change(new Command.RaiseVersion(PoolVersion.NEWEST));
         until(() -> pool.nodes.stream().allMatch(node -> node.pool.placements().poolVersion() == PoolVersion.NEWEST));
     }

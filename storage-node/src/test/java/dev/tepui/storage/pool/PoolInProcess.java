@@ -253,10 +253,15 @@ final class PoolInProcess implements AutoCloseable {
 
     /** Bootstraps a pool whose groups can split. */
     PoolInProcess form() {
+        return form(members.cells());
+    }
+
+    /** The pool splits groups until each cell in use has one. */
+    PoolInProcess form(int cellsInUse) {
         nodes.forEach(Node::start);
         nodes.forEach(node ->
                 node.pool.membership().form("pool-id").toCompletableFuture().join());
-        change(new Command.PlacePool(members, members.cells(), nodes.getFirst().groups));
+        change(new Command.PlacePool(members, cellsInUse, nodes.getFirst().groups));
         awaitReady();
         return this;
     }

@@ -24,6 +24,7 @@ import dev.tepui.storage.pool.request.placement.FakePoolTime;
 import dev.tepui.storage.simulation.MachineGroups;
 import dev.tepui.storage.simulation.VirtualTime;
 import dev.tepui.testing.IntegrationTest;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -126,9 +127,7 @@ class ArchivedTablesTest {
             assertThat(backup.atMillis() % 1_000).isZero();
             assertThat(backup.atMillis()).isBetween(deletedAt, deletedAt + 5_000);
             assertThat(backup.expiresAtMillis() - backup.atMillis()).isEqualTo(7 * 24 * 60 * MINUTE);
-            assertThat(backup.archive())
-                    .isEqualTo(new Archive(
-                            "pool", table.id(), table.continuousBackups().archive(), 3));
+            assertThat(backup.archive()).isEqualTo(archiveOf(table));
         });
 
         Reply restored = restore("orders", new RestoreSource(null, "orders", null, 0));
@@ -279,6 +278,11 @@ class ArchivedTablesTest {
         assertThat(groups.catalogue().backups()).containsOnlyKeys("b1");
     }
 
+    private static Archive archiveOf(Table table) {
+        return new Archive("pool", table.id(), table.continuousBackups().archive(), 3)
+                .endingAt(Collections.nCopies(3, new Position(0, 0)));
+    }
+
     /** A late restored item would overwrite a client's write. */
     @Test
     void shouldActivateARestoredTableOnceNoGroupAcceptsInitialItems() {
@@ -291,13 +295,7 @@ class ArchivedTablesTest {
         Job job = groups.catalogue().loadingJob(restored);
         assertThat(job.work())
                 .isEqualTo(new Job.Restore(
-                        restored.number(),
-                        new Archive(
-                                "pool", source.id(), source.continuousBackups().archive(), 3),
-                        70_000,
-                        ARN + "orders",
-                        null,
-                        0));
+                        restored.number(), archiveOf(source), 70_000, ARN + "orders", null, source.hashSeed()));
         Command load = new Command.LoadItems(
                 restored.number(), List.of(new Command.LoadedItem(0, new Bytes(new byte[] {1}), item())), null);
         time.pass(MINUTE);
