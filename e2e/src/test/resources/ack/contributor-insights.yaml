@@ -1,4 +1,4 @@
-# advises: contributorInsights
+# advises: nothing
 apiVersion: dynamodb.services.k8s.aws/v1alpha1
 kind: Table
 metadata:

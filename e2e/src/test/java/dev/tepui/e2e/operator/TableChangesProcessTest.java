@@ -146,6 +146,8 @@ class TableChangesProcessTest {
     @Test
     void shouldReplaceOnlyTheExpectedPolicy() throws Exception {
         create("guarded");
+        // This pool enforces no policies, so it would not get a new table that has one.
+        awaitInPool("guarded", "/TableName", "guarded");
 
         assertThat(client.patch("guarded", "{\"ResourcePolicy\": \"one\", \"PresentResourcePolicy\": \"\"}")
                         .status())
