@@ -161,7 +161,10 @@ class DamageRepairTest {
     @Test
     void shouldRestoreTwoUnusableStoresWithoutQuorum() throws IOException {
         start(3);
-        pool.splitFirstGroup();
+        // A member that still has its whole log would replay it, and so restore the quorum.
+        try (Ballast ballast = new Ballast(pool)) {
+            ballast.purgeLogs(List.of(0, 1));
+        }
 
         pool.whileStopped(List.of(0, 1), false, () -> {
             FileFault.DELETION.inject(pool.volume(0).resolve("store/db/CURRENT"), 0);
