@@ -32,7 +32,7 @@ spec:
     size: 50Gi
   # Controls the deletion of expired items; see time-to-live.yaml. Changing these fields does not restart members.
   timeToLive:
-    sweepRate: 5000
+    sweepRate: 50000
     paused: false
 ---
 apiVersion: tepui.dev/v1alpha1

@@ -220,6 +220,11 @@ spec:
                   \ in RFC 3339 format."
                 format: "date-time"
                 type: "string"
+              lastVerifiedRestoreSeconds:
+                description: "The time that the restore of `lastVerifiedBackup` took,\
+                  \ in seconds."
+                format: "int64"
+                type: "integer"
               nextScheduleDateTime:
                 description: "The time at which the next backup is due, in RFC 3339\
                   \ format. Absent while the schedule is suspended or invalid."

@@ -2171,10 +2171,10 @@ spec:
                       \ restart."
                     type: "boolean"
                   sweepRate:
-                    default: 2000
+                    default: 1000000
                     description: "The maximum number of expired items that the whole\
-                      \ pool deletes per second. Defaults to 2000. A change takes\
-                      \ effect within seconds, without a restart."
+                      \ pool deletes per second. Defaults to 1000000, which no pool\
+                      \ reaches. A change takes effect within seconds, without a restart."
                     format: "int64"
                     maximum: 1000000.0
                     minimum: 1.0
@@ -2528,7 +2528,7 @@ spec:
                 type: "integer"
               integrity:
                 description: "The verification and repair of the data. It keeps the\
-                  \ last report of an unreachable member. "
+                  \ last report of an unreachable member."
                 properties:
                   damage:
                     description: "Up to 20 cases of unrepaired damage, and the latest\

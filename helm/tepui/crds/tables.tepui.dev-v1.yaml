@@ -2868,14 +2868,29 @@ spec:
                 items:
                   properties:
                     backfillPercent:
-                      description: "The percentage of the table that the backfill\
-                        \ has read, from 0 to 100. Present only during the backfill."
+                      description: "The progress of the backfill, from 0 to 100 percent.\
+                        \ Present only during the backfill."
                       format: "int32"
                       type: "integer"
                     backfilling:
                       description: "True while the index is being backfilled from\
                         \ the table's existing items."
                       type: "boolean"
+                    estimate:
+                      description: "The rate and the remaining time of the backfill.\
+                        \ Present once it has made some progress."
+                      properties:
+                        itemsPerSecond:
+                          description: "The mean number of items per second since\
+                            \ the job began."
+                          format: "int64"
+                          type: "integer"
+                        secondsLeft:
+                          description: "The time that the job still needs at its mean\
+                            \ rate, in seconds."
+                          format: "int64"
+                          type: "integer"
+                      type: "object"
                     indexARN:
                       description: "The ARN of the index."
                       type: "string"
@@ -3292,6 +3307,21 @@ spec:
                 description: "The restore in place that is in progress, or else the\
                   \ most recent one."
                 properties:
+                  estimate:
+                    description: "The rate and the remaining time of the restore.\
+                      \ Present once it has made some progress."
+                    properties:
+                      itemsPerSecond:
+                        description: "The mean number of items per second since the\
+                          \ job began."
+                        format: "int64"
+                        type: "integer"
+                      secondsLeft:
+                        description: "The time that the job still needs at its mean\
+                          \ rate, in seconds."
+                        format: "int64"
+                        type: "integer"
+                    type: "object"
                   from:
                     description: "The source of the restore. Changing the source in\
                       \ the spec after the switch has no effect."
@@ -3356,8 +3386,8 @@ spec:
                         type: "string"
                     type: "object"
                   progressPercent:
-                    description: "The percentage of the items that have been loaded,\
-                      \ from 0 to 100."
+                    description: "The progress of the restore and of its indexes,\
+                      \ from 0 to 100 percent."
                     format: "int32"
                     type: "integer"
                   replacedBackupARN:
@@ -3377,8 +3407,24 @@ spec:
                 description: "The source and the progress of the restore that created\
                   \ the table."
                 properties:
+                  estimate:
+                    description: "The rate and the remaining time of the restore.\
+                      \ Present once it has made some progress."
+                    properties:
+                      itemsPerSecond:
+                        description: "The mean number of items per second since the\
+                          \ job began."
+                        format: "int64"
+                        type: "integer"
+                      secondsLeft:
+                        description: "The time that the job still needs at its mean\
+                          \ rate, in seconds."
+                        format: "int64"
+                        type: "integer"
+                    type: "object"
                   progressPercent:
-                    description: "The progress of the restore, from 0 to 100 percent."
+                    description: "The progress of the restore and of its indexes,\
+                      \ from 0 to 100 percent."
                     format: "int32"
                     type: "integer"
                   restoreDateTime:

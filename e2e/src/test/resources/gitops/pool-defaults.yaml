@@ -6,5 +6,5 @@ storage:
   whenScaled: Retain
   whenLost: Rebuild
 timeToLive:
-  sweepRate: 2000
+  sweepRate: 1000000
   paused: false

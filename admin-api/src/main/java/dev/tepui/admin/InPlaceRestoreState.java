@@ -22,7 +22,7 @@ public record InPlaceRestoreState(Staged staged, Last last) {
      * A restore before its switch.
      *
      * @param requestedFor the table ID of the request, which may be that of another region
-     * @param restore the progress of loading; null when that is done, or happens in another region
+     * @param restore the progress of loading and indexing; null when that is done, or happens in another region
      * @param indexing whether secondary indexes are still being built
      * @param awaitedRegions the regions that have not exchanged all restored items with this one yet
      */

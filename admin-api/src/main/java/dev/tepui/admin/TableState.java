@@ -3,6 +3,7 @@ package dev.tepui.admin;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.CUSTOM;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -141,11 +142,20 @@ public record TableState(
      * @param sourceTableArn the source table; null for an import
      * @param sourceBackupArn the source backup; null for a restore from continuous backups
      * @param time the recovery point, in seconds since 1970
-     * @param percent the progress in percent
+     * @param percent the progress in percent, including the indexes
      * @param failure the reason why it is stalled; null if no problem is known
+     * @param estimate null until the job has made some progress
      */
     public record Restore(
-            String sourceTableArn, String sourceBackupArn, Double time, Integer percent, String failure) {}
+            String sourceTableArn,
+            String sourceBackupArn,
+            Double time,
+            Integer percent,
+            String failure,
+            @JsonInclude(NON_NULL) Estimate estimate) {}
+
+    /** The mean rate of a long job so far, and the time that it still needs at that rate. */
+    public record Estimate(long itemsPerSecond, long secondsLeft) {}
 
     /**
      * The state of the deletion of expired items.
@@ -219,10 +229,10 @@ public record TableState(
      *
      * @param status CREATING, ACTIVE or DELETING
      * @param backfilling whether it is being backfilled with existing items
-     * @param backfillPercent the percentage of the table that the backfill has read, 0 to 99; null if it is not
-     *     backfilling
+     * @param backfillPercent the progress of the backfill, 0 to 99; null if it is not backfilling
      * @param waitsForMemory whether the backfill is paused because members are almost out of memory for vectors
      * @param oldestSeconds the age of the oldest change that has not reached the index
+     * @param estimate of the backfill; null if it is not backfilling, or too little is known
      */
     public record IndexState(
             String name,
@@ -233,7 +243,8 @@ public record TableState(
             @JsonInclude(NON_DEFAULT) long oldestSeconds,
             long itemCount,
             long sizeBytes,
-            String arn) {
+            String arn,
+            @JsonInclude(NON_NULL) Estimate estimate) {
 
         public boolean isActive() {
             return ACTIVE.equals(status);

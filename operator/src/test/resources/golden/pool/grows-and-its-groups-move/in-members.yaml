@@ -10,7 +10,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 5, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 0}, {cell: 1, from: 0}, {cell: 1}]}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-a-1.default-members.shop.svc:
@@ -22,6 +22,6 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 4, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 0}, {cell: 1, from: 0}, {cell: 1, from: 0}]}
     groups: [{group: 3, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

@@ -10,7 +10,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 9, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc,b/default-b-0.default-members.shop.svc,b/default-b-1.default-members.shop.svc,c/default-c-0.default-members.shop.svc,c/default-c-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 1}, {cell: 0}, {cell: 1}]}
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
@@ -22,7 +22,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 9, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc,b/default-b-0.default-members.shop.svc,b/default-b-1.default-members.shop.svc,c/default-c-0.default-members.shop.svc,c/default-c-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 1}, {cell: 0}, {cell: 1}]}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
@@ -34,7 +34,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 9, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc,b/default-b-0.default-members.shop.svc,b/default-b-1.default-members.shop.svc,c/default-c-0.default-members.shop.svc,c/default-c-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 1}, {cell: 0}, {cell: 1}]}
     groups: [{group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-1.default-members.shop.svc:
@@ -46,7 +46,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 9, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc,b/default-b-0.default-members.shop.svc,b/default-b-1.default-members.shop.svc,c/default-c-0.default-members.shop.svc,c/default-c-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 1}, {cell: 0}, {cell: 1}]}
     groups: [{group: 3, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-1.default-members.shop.svc:
@@ -58,6 +58,6 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 9, members: "a/default-a-0.default-members.shop.svc,a/default-a-1.default-members.shop.svc,b/default-b-0.default-members.shop.svc,b/default-b-1.default-members.shop.svc,c/default-c-0.default-members.shop.svc,c/default-c-1.default-members.shop.svc", cells: 2, groups: [{cell: 0}, {cell: 1}, {cell: 0}, {cell: 1}]}
     groups: [{group: 3, role: FOLLOWER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

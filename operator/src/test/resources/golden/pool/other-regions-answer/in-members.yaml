@@ -10,6 +10,6 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     regions: [{region: us-east-1, reachable: true, lastContactAt: 1764000000.5, clockAheadMillis: -300}]
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

@@ -10,7 +10,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     regions:
     - {region: us-east-1, reachable: false, lastContactAt: 1764000000.5, failure: "tepui.us.example.com:8030 does not answer"}
     - {region: us-west-2, reachable: false, failure: "us-west-2 has not answered yet"}

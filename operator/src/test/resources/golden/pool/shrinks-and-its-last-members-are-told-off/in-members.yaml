@@ -10,6 +10,6 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     placement: {version: 15, members: "a/default-a-0.default-members.shop.svc", cells: 1, groups: [{cell: 0}, {cell: 0}, {cell: 0}, {cell: 0}]}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 3, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

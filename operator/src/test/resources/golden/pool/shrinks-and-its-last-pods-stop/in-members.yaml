@@ -10,7 +10,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
@@ -21,7 +21,7 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
     node: default-c-0
@@ -32,5 +32,5 @@ answers:
     poolId: pool-uid
     ready: true
     version: 0.1.0
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

@@ -11,7 +11,7 @@ answers:
     ready: true
     version: 0.1.0
     access: {authentication: Observe, refusals: [{address: 10.0.0.8, operation: Scan, reason: MissingAuthenticationTokenException, times: 7}, {address: 10.0.0.9, operation: Query, reason: MissingAuthenticationTokenException, times: 1}]}
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: -1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}, {group: 0, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-b-0.default-members.shop.svc:
     node: default-b-0
@@ -23,7 +23,7 @@ answers:
     ready: true
     version: 0.1.0
     access: {authentication: Observe, refusals: [{principal: "arn:aws:sts::000000000000:assumed-role/shop.orders/pod", accessKeyId: ASIA1, address: 10.0.0.7, reason: AccessDeniedException}, {address: 10.0.0.8, operation: Query, reason: MissingAuthenticationTokenException}]}
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: 1, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]
   default-c-0.default-members.shop.svc:
     node: default-c-0
@@ -35,5 +35,5 @@ answers:
     ready: true
     version: 0.1.0
     access: {authentication: Observe, refusals: [{accessKeyId: AKIAOLD, address: 10.0.0.7, reason: UnrecognizedClientException}]}
-    timeToLive: {sweepRate: 2000, paused: false}
+    timeToLive: {sweepRate: 1000000, paused: false}
     groups: [{group: 2, role: LEADER, leader: "x:8010", term: 1, appliedIndex: 1, committedIndex: 1}]

@@ -10,8 +10,10 @@ import static dev.tepui.crd.v1alpha1.condition.ConditionType.STALLED;
 
 import dev.tepui.crd.v1alpha1.Backup;
 import dev.tepui.crd.v1alpha1.PoolPoisonEntry;
+import dev.tepui.crd.v1alpha1.ProgressEstimate;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreInPlaceStatus;
+import dev.tepui.crd.v1alpha1.RestoreSummary;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
 import dev.tepui.crd.v1alpha1.Table;
@@ -66,9 +68,14 @@ public record Progress(State state, Integer percent, String message) {
         if (conditions.isTrue(STALLED) || conditions.hasReason(READY, ConditionReason.RESTORE_SOURCE_NOT_FOUND)) {
             return new Progress(State.REJECTED, null, conditions.message(conditions.isTrue(STALLED) ? STALLED : READY));
         }
-        return running(
-                status.restoreSummary == null ? null : status.restoreSummary.progressPercent(),
-                conditions.message(READY));
+        RestoreSummary summary = status.restoreSummary;
+        return summary == null
+                ? running(null, conditions.message(READY))
+                : running(summary.progressPercent(), withEstimate(conditions.message(READY), summary.estimate()));
+    }
+
+    private static String withEstimate(String message, ProgressEstimate estimateOrNull) {
+        return estimateOrNull == null ? message : message + " (" + estimateOrNull.describe() + ")";
     }
 
     /** @param generation the generation of the Table that first had the request */
@@ -111,7 +118,7 @@ public record Progress(State state, Integer percent, String message) {
         return new Progress(
                 rejected ? State.REJECTED : State.RUNNING,
                 begun ? restore.progressPercent() : null,
-                conditions.message(RESTORED_IN_PLACE));
+                withEstimate(conditions.message(RESTORED_IN_PLACE), begun ? restore.estimate() : null));
     }
 
     /** Whether a restore in place has been requested and can still take effect. */

@@ -31,7 +31,7 @@ class ProgressTest {
     @Test
     void shouldShowTheProgressOfARestoreInPlace() {
         table.getSpec().restoreInPlace = REQUEST;
-        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 40, null, null, "current-id");
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 40, null, null, "current-id", null);
         table.getStatus().conditions =
                 List.of(new Condition(null, "Loading.", 4L, "Restoring", "False", "RestoredInPlace"));
 
@@ -42,13 +42,13 @@ class ProgressTest {
     @Test
     void shouldWaitForTheBackupThatUndoesARestoreInPlace() {
         table.getSpec().restoreInPlace = REQUEST;
-        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, null, null, "current-id");
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, null, null, "current-id", null);
         table.getStatus().conditions = List.of(
                 new Condition(null, "Serving.", 4L, "Restored", "True", "RestoredInPlace"),
                 new Condition(null, "Writing the backup.", 4L, "Restoring", "True", "Reconciling"));
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.RUNNING);
 
-        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, "arn", null, "current-id");
+        table.getStatus().restoreInPlace = new RestoreInPlaceStatus(null, 100, "arn", null, "current-id", null);
         assertThat(Progress.ofRestoreInPlace(table, REQUEST, 4).state()).isEqualTo(State.DONE);
     }
 

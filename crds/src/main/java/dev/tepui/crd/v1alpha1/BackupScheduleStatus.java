@@ -24,6 +24,9 @@ public final class BackupScheduleStatus extends ResourceStatus {
     @JsonPropertyDescription("The time at which `lastVerifiedBackup` was verified, in RFC 3339 format.")
     public String lastVerifiedDateTime;
 
+    @JsonPropertyDescription("The time that the restore of `lastVerifiedBackup` took, in seconds.")
+    public Long lastVerifiedRestoreSeconds;
+
     @JsonPropertyDescription(
             "The name of the newest Backup whose verification has finished, whether it passed or failed.")
     public String lastProofBackup;

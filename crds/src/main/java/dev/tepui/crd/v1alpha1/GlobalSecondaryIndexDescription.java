@@ -10,8 +10,8 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GlobalSecondaryIndexDescription(
-        @JsonPropertyDescription("The percentage of the table that the backfill has read, from 0 to 100. Present"
-                + " only during the backfill.")
+        @JsonPropertyDescription(
+                "The progress of the backfill, from 0 to 100 percent. Present only during the backfill.")
         Integer backfillPercent,
 
         @JsonPropertyDescription("True while the index is being backfilled from the table's existing items.")
@@ -43,4 +43,8 @@ public record GlobalSecondaryIndexDescription(
         ProvisionedThroughputDescription provisionedThroughput,
 
         @JsonPropertyDescription("Exists for compatibility with ACK and is never set.")
-        WarmThroughputDescription warmThroughput) {}
+        WarmThroughputDescription warmThroughput,
+
+        @JsonPropertyDescription(
+                "The rate and the remaining time of the backfill. Present once it has made some progress.")
+        ProgressEstimate estimate) {}

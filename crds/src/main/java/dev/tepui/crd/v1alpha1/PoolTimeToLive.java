@@ -11,11 +11,12 @@ import io.fabric8.generator.annotation.Min;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PoolTimeToLive(
-        @Default("2000")
+        @Default("1000000")
         @Min(1)
         @Max(1_000_000)
         @JsonPropertyDescription("The maximum number of expired items that the whole pool deletes per second."
-                + " Defaults to 2000. A change takes effect within seconds, without a restart.")
+                + " Defaults to 1000000, which no pool reaches. A change"
+                + " takes effect within seconds, without a restart.")
         Integer sweepRate,
 
         @Default("false")
@@ -24,7 +25,7 @@ public record PoolTimeToLive(
         Boolean paused) {
 
     /** The default number of items deleted per second. */
-    public static final int DEFAULT_SWEEP_RATE = 2_000;
+    public static final int DEFAULT_SWEEP_RATE = 1_000_000;
 
     public PoolTimeToLive {
         sweepRate = sweepRate == null ? Integer.valueOf(DEFAULT_SWEEP_RATE) : sweepRate;

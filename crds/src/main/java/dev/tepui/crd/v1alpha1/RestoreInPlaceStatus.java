@@ -12,7 +12,7 @@ public record RestoreInPlaceStatus(
                 "The source of the restore. Changing the source in the spec after the switch has no effect.")
         RestoreSource from,
 
-        @JsonPropertyDescription("The percentage of the items that have been loaded, from 0 to 100.")
+        @JsonPropertyDescription("The progress of the restore and of its indexes, from 0 to 100 percent.")
         Integer progressPercent,
 
         @JsonPropertyDescription("The ARN of the system backup that holds the replaced items. To undo the restore,"
@@ -23,4 +23,8 @@ public record RestoreInPlaceStatus(
         String switchDateTime,
 
         @JsonPropertyDescription("The `tableID` that the request specified.")
-        String tableID) {}
+        String tableID,
+
+        @JsonPropertyDescription(
+                "The rate and the remaining time of the restore. Present once it has made some progress.")
+        ProgressEstimate estimate) {}

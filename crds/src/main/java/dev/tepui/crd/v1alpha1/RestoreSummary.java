@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RestoreSummary(
-        @JsonPropertyDescription("The progress of the restore, from 0 to 100 percent.")
+        @JsonPropertyDescription("The progress of the restore and of its indexes, from 0 to 100 percent.")
         Integer progressPercent,
 
         @JsonPropertyDescription("The recovery point to which the table was restored, in RFC 3339 format.")
@@ -21,4 +21,8 @@ public record RestoreSummary(
         String sourceBackupARN,
 
         @JsonPropertyDescription("The ARN of the source table.")
-        String sourceTableARN) {}
+        String sourceTableARN,
+
+        @JsonPropertyDescription(
+                "The rate and the remaining time of the restore. Present once it has made some progress.")
+        ProgressEstimate estimate) {}

@@ -79,7 +79,7 @@ public final class StoragePoolStatus extends ResourceStatus {
     public List<PoolPoisonEntry> poisonEntries;
 
     @JsonPropertyDescription(
-            "The verification and repair of the data. It keeps the last report of an" + " unreachable member. ")
+            "The verification and repair of the data. It keeps the last report of an unreachable member.")
     public PoolIntegrity integrity;
 
     @JsonPropertyDescription("The number of forced recoveries. Members with data from an earlier epoch are fenced."

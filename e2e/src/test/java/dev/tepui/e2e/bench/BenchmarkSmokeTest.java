@@ -228,6 +228,14 @@ class BenchmarkSmokeTest {
         assertThat(report(Size.BULK_SMOKE)).contains("| 1,000 | BatchWriteItem |", "| 1,000 | bulk put |");
     }
 
+    @Slow
+    @Test
+    void shouldCompareJobsWithPostgresql() throws IOException {
+        Prerequisites.orSkip(PostgresCluster::binaries);
+
+        assertThat(report(Size.JOBS_SMOKE)).contains("| Import gzip JSON |", "| Restore |", "| Enable TTL |");
+    }
+
     /** Runs a benchmark on its own targets, because several benchmarks create tables with the same name. */
     private static String report(Size size) throws IOException {
         try (Targets own = Targets.shared(ProjectFiles.find(), Files.createTempDirectory(work, "own"))) {

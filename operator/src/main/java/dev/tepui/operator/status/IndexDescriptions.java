@@ -4,6 +4,7 @@ import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.crd.v1alpha1.GlobalSecondaryIndex;
 import dev.tepui.crd.v1alpha1.GlobalSecondaryIndexDescription;
+import dev.tepui.crd.v1alpha1.ProgressEstimate;
 import dev.tepui.crd.v1alpha1.ProvisionedThroughput;
 import dev.tepui.crd.v1alpha1.ProvisionedThroughputDescription;
 import dev.tepui.crd.v1alpha1.Table;
@@ -102,7 +103,15 @@ record IndexDescriptions(Table table, TableState state) {
                 definition.onDemandThroughput(),
                 definition.projection(),
                 capacity(definition.provisionedThroughput()),
-                null);
+                null,
+                estimate(index.estimate()));
+    }
+
+    /** Null when there is none. */
+    static ProgressEstimate estimate(TableState.Estimate estimateOrNull) {
+        return estimateOrNull == null
+                ? null
+                : new ProgressEstimate(estimateOrNull.itemsPerSecond(), estimateOrNull.secondsLeft());
     }
 
     private static GlobalSecondaryIndexDescription descriptionOfDeleting(
@@ -120,6 +129,7 @@ record IndexDescriptions(Table table, TableState state) {
                 before.map(GlobalSecondaryIndexDescription::projection).orElse(null),
                 before.map(GlobalSecondaryIndexDescription::provisionedThroughput)
                         .orElse(null),
+                null,
                 null);
     }
 

@@ -156,8 +156,14 @@ final class IndexStatusOf {
                         ? new Delay(
                                 name,
                                 ConditionReason.BACKFILLING,
-                                "is being backfilled: " + percent(index) + " %" + obstacle(index))
+                                "is being backfilled: " + percent(index) + " %" + estimate(index) + obstacle(index))
                         : new Delay(name, ConditionReason.CREATING, "is being created"));
+    }
+
+    private static String estimate(IndexState index) {
+        return index.estimate() == null
+                ? ""
+                : ", " + IndexDescriptions.estimate(index.estimate()).describe();
     }
 
     private static String obstacle(IndexState index) {

@@ -133,13 +133,14 @@ public final class RecoveryStatusOf {
                     StatusTimes.text(restore.time()),
                     true,
                     restore.sourceBackupArn(),
-                    restore.sourceTableArn());
+                    restore.sourceTableArn(),
+                    IndexDescriptions.estimate(restore.estimate()));
         }
         return Optional.ofNullable(table.getStatus())
                 .filter(status -> state.id().equals(status.tableID))
                 .map(status -> status.restoreSummary)
                 .map(before -> new RestoreSummary(
-                        100, before.restoreDateTime(), false, before.sourceBackupARN(), before.sourceTableARN()))
+                        100, before.restoreDateTime(), false, before.sourceBackupARN(), before.sourceTableARN(), null))
                 .orElse(null);
     }
 

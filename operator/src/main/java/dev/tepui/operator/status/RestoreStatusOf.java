@@ -64,7 +64,15 @@ public final class RestoreStatusOf {
             String tableId = staged.requestedFor();
             Optional<RestoreSource> from = accepted ? requestedSource(table, tableId) : recordedSource(table, tableId);
             Integer percent = staged.restore() == null ? null : staged.restore().percent();
-            return new RestoreInPlaceStatus(from.orElse(null), percent, null, null, tableId);
+            return new RestoreInPlaceStatus(
+                    from.orElse(null),
+                    percent,
+                    null,
+                    null,
+                    tableId,
+                    staged.restore() == null
+                            ? null
+                            : IndexDescriptions.estimate(staged.restore().estimate()));
         }
         Last last = state.last();
         return last == null
@@ -76,7 +84,8 @@ public final class RestoreStatusOf {
                         DONE_PERCENT,
                         last.replacedBackupArn(),
                         StatusTimes.text(last.switchedAt()),
-                        last.requestedFor());
+                        last.requestedFor(),
+                        null);
     }
 
     private static Optional<RestoreSource> requestedSource(Table table, String tableId) {
@@ -139,11 +148,14 @@ public final class RestoreStatusOf {
     }
 
     private static String progress(Staged staged) {
+        if (staged.restore() != null && staged.restore().failure() != null) {
+            return "The pool cannot load the restored items, and retries: "
+                    + staged.restore().failure();
+        }
         if (staged.restore() != null) {
-            return staged.restore().failure() == null
-                    ? "The pool is loading the restored items beside the table."
-                    : "The pool cannot load the restored items, and retries: "
-                            + staged.restore().failure();
+            return staged.indexing()
+                    ? "The pool is loading the restored items and their indexes beside the table."
+                    : "The pool is loading the restored items beside the table.";
         }
         if (!staged.awaitedRegions().isEmpty()) {
             return "The restored items are being replicated with " + String.join(", ", staged.awaitedRegions())

@@ -38,6 +38,7 @@ public final class ScheduleStatusOf {
             status.lastProofBackup = done.backup();
             if (done.isVerified()) {
                 status.lastVerifiedBackup = done.backup();
+                status.lastVerifiedRestoreSeconds = done.took().toSeconds();
                 status.lastVerifiedDateTime =
                         now.truncatedTo(ChronoUnit.SECONDS).toString();
             }

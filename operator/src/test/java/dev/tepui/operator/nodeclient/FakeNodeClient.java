@@ -40,7 +40,7 @@ public final class FakeNodeClient implements NodeClient {
     /** The backups, by the resource that requested them. */
     public final Map<String, BackupState> backups = new TreeMap<>();
 
-    public SweepSettings sweepSettings = new SweepSettings(2_000, false);
+    public SweepSettings sweepSettings = new SweepSettings(1_000_000, false);
     public Quotas quotas = new Quotas(0, 0, 0, 0);
     /** Method and subject of every call, in order. */
     public final List<String> calls = new ArrayList<>();
@@ -152,7 +152,7 @@ public final class FakeNodeClient implements NodeClient {
                 null,
                 table.restoreFrom()
                         .map(source -> new TableState.Restore(
-                                null, source.path("backupArn").asText(null), null, 0, null))
+                                null, source.path("backupArn").asText(null), null, 0, null, null))
                         .orElse(null),
                 before == null ? null : before.restoreInPlace(),
                 null,
@@ -187,7 +187,7 @@ public final class FakeNodeClient implements NodeClient {
     }
 
     private static IndexState index(String name, String status) {
-        return new IndexState(name, status, false, null, false, 0, 0, 0, "arn:index/" + name);
+        return new IndexState(name, status, false, null, false, 0, 0, 0, "arn:index/" + name, null);
     }
 
     @Override

@@ -322,12 +322,13 @@ class HttpNodeClientTest {
         String arn = state.arn() + "/index/";
         assertThat(state.globalSecondaryIndexes())
                 .containsExactly(
-                        new IndexState("by-new", "CREATING", false, null, false, 0, 0, 0, arn + "by-new"),
-                        new IndexState("by-day", "CREATING", true, 37, false, 0, 8, 400, arn + "by-day"),
-                        new IndexState("by-state", "ACTIVE", false, null, false, 0, 20, 1600, arn + "by-state"),
-                        new IndexState("by-old", "DELETING", false, null, false, 0, 4, 200, arn + "by-old"));
+                        new IndexState("by-new", "CREATING", false, null, false, 0, 0, 0, arn + "by-new", null),
+                        new IndexState("by-day", "CREATING", true, 37, false, 0, 8, 400, arn + "by-day", null),
+                        new IndexState("by-state", "ACTIVE", false, null, false, 0, 20, 1600, arn + "by-state", null),
+                        new IndexState("by-old", "DELETING", false, null, false, 0, 4, 200, arn + "by-old", null));
         assertThat(state.vectorIndexes())
-                .containsExactly(new IndexState("by-text", "CREATING", true, 37, true, 0, 12, 36_912, arn + "by-text"));
+                .containsExactly(
+                        new IndexState("by-text", "CREATING", true, 37, true, 0, 12, 36_912, arn + "by-text", null));
         member.respondWith(golden("table-state.json"));
         assertThat(((NodeResponse.Ok<TableState>) client.table(pool(HOST), "orders"))
                         .value()

@@ -48,7 +48,7 @@ class RecoveryWindowTest {
     void shouldExpectANewWindowShortlyAfterARestoreInPlace() {
         Instant switched = Instant.parse("2026-12-23T14:05:00Z");
         TableStatus status = new TableStatus();
-        status.restoreInPlace = new RestoreInPlaceStatus(null, 100, null, switched.toString(), "id");
+        status.restoreInPlace = new RestoreInPlaceStatus(null, 100, null, switched.toString(), "id", null);
 
         assertThat(RecoveryStatusOf.isWindowChangeLikely(status, Optional.empty(), switched.plusSeconds(60)))
                 .isTrue();

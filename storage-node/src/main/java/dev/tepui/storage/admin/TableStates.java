@@ -3,8 +3,8 @@ package dev.tepui.storage.admin;
 import dev.tepui.admin.TableState;
 import dev.tepui.admin.TableState.IndexState;
 import dev.tepui.storage.background.delivery.Backlog;
+import dev.tepui.storage.background.load.LoadProgress;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
@@ -12,7 +12,6 @@ import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.policy.Policy;
 import dev.tepui.storage.model.policy.PolicyException;
-import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Consumers;
 import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.Table;
@@ -33,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,9 +48,6 @@ import java.util.stream.Stream;
 public final class TableStates {
     /** Each table takes several reads of every group, which would otherwise fill the queues that clients need. */
     private static final int TABLES_AT_ONCE = 16;
-
-    /** A higher value would suggest completion. */
-    private static final int PERCENT_MAX = 99;
 
     /** Well below the five seconds that the operator waits for a response. */
     private static final long LAST_CHANGES_MILLIS = 2_000;
@@ -201,27 +196,38 @@ public final class TableStates {
     }
 
     private CompletionStage<IndexState> indexState(Table table, TableIndex index) {
-        CompletionStage<ReadReply.StatisticsAre> statistics = statistics(index.number());
-        boolean isBackfilling = index.status() == TableIndex.Status.BACKFILLING;
-        CompletionStage<Integer> percent = backfillPercent(table, index);
-        return Backlog.of(groups, table.number(), ConsumerPropagationStep.captureOf(index))
-                .thenCompose(backlog -> statistics.thenCombine(
-                        percent,
-                        (counts, recorded) -> new IndexState(
-                                index.name(),
-                                dynamoDbStatus(index.status()),
-                                isBackfilling,
-                                isBackfilling ? recorded : null,
-                                waitsForMemory(index),
-                                ageSeconds(backlog),
-                                counts.itemCount(),
-                                counts.sizeBytes(),
-                                ResourceArns.ofTable(region, table.name()) + "/index/" + index.name())));
+        CompletableFuture<ReadReply.StatisticsAre> counts =
+                statistics(index.number()).toCompletableFuture();
+        CompletableFuture<ReadReply.StatisticsAre> source =
+                index.isLoading() ? statistics(table.number()).toCompletableFuture() : counts;
+        CompletableFuture<LoadProgress> progress =
+                LoadProgress.ofIndex(groups, table, index).toCompletableFuture();
+        // The changes wait for the sorted runs by design.
+        CompletableFuture<Backlog> backlog = index.isLoading()
+                ? CompletableFuture.completedFuture(Backlog.NONE)
+                : Backlog.of(groups, table.number(), ConsumerPropagationStep.captureOf(index))
+                        .toCompletableFuture();
+        return CompletableFuture.allOf(counts, source, progress, backlog).thenApply(done -> {
+            LoadProgress backfill = progress.resultNow();
+            return new IndexState(
+                    index.name(),
+                    dynamoDbStatus(index.status()),
+                    index.isBackfilling(),
+                    index.isBackfilling() ? backfill.percent() : null,
+                    waitsForMemory(index),
+                    ageSeconds(backlog.resultNow()),
+                    counts.resultNow().itemCount(),
+                    counts.resultNow().sizeBytes(),
+                    ResourceArns.ofTable(region, table.name()) + "/index/" + index.name(),
+                    backfill.estimate(
+                            Math.round(backfill.share() * source.resultNow().itemCount()),
+                            poolTime.millis().orElse(0)));
+        });
     }
 
     private static String dynamoDbStatus(TableIndex.Status status) {
         return switch (status) {
-            case CREATING, BACKFILLING -> "CREATING";
+            case CREATING, LOADING, BACKFILLING -> "CREATING";
             case ACTIVE -> "ACTIVE";
             case DELETING, DROPPING -> "DELETING";
         };
@@ -233,8 +239,12 @@ public final class TableStates {
                 && isVectorMemoryLow.getAsBoolean();
     }
 
-    /** Sums over groups; {@code number} is that of a table or an index. */
     private CompletionStage<ReadReply.StatisticsAre> statistics(int number) {
+        return statistics(groups, number);
+    }
+
+    /** Sums over the groups that respond; {@code number} is that of a table or an index. */
+    public static CompletionStage<ReadReply.StatisticsAre> statistics(Groups groups, int number) {
         CompletionStage<ReadReply.StatisticsAre> sum = CompletableFuture.completedFuture(ReadReply.StatisticsAre.NONE);
         for (int group = 0; group < groups.count(); group++) {
             CompletionStage<ReadReply.StatisticsAre> part = groups.read(group, new Read.GetStatistics(number), false)
@@ -244,38 +254,6 @@ public final class TableStates {
             sum = sum.thenCombine(part, ReadReply.StatisticsAre::plus);
         }
         return sum.thenApply(ReadReply.StatisticsAre::clampedToZero);
-    }
-
-    /** Returns the mean over the groups, which all have about the same number of items. */
-    private CompletionStage<Integer> backfillPercent(Table table, TableIndex index) {
-        if (index.status() != TableIndex.Status.BACKFILLING) {
-            return CompletableFuture.completedFuture(0);
-        }
-        List<Integer> numbers = new ArrayList<>();
-        for (int group = 0; group < groups.count(); group++) {
-            numbers.add(group);
-        }
-        return all(numbers, group -> recordedFraction(group, table, index)).thenApply(fractions -> (int) Math.min(
-                PERCENT_MAX,
-                100
-                        * fractions.stream()
-                                .flatMapToDouble(OptionalDouble::stream)
-                                .average()
-                                .orElse(0)));
-    }
-
-    /** Empty if the group does not report it. */
-    private CompletionStage<OptionalDouble> recordedFraction(int group, Table table, TableIndex index) {
-        GroupLayout layout = groups.layout();
-        return groups.read(group, new Read.GetCaptures(table.number()), false).handle((reply, failure) -> {
-            Capture capture = reply instanceof ReadReply.CapturesAre are
-                    ? are.captures().find(ConsumerPropagationStep.captureOf(index))
-                    : null;
-            return capture == null || capture.progress() == null
-                    ? OptionalDouble.empty()
-                    : OptionalDouble.of(
-                            capture.progress().recordedFraction(layout.firstHash(group), layout.lastHash(group) + 1));
-        });
     }
 
     /** Asks all questions at once, and returns the responses in their order. */

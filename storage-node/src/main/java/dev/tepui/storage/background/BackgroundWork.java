@@ -14,6 +14,8 @@ import dev.tepui.storage.background.job.AttemptJournal;
 import dev.tepui.storage.background.job.CrashGuard;
 import dev.tepui.storage.background.job.JobScheduler;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.load.IndexLoadScheduler;
+import dev.tepui.storage.background.load.ScratchFiles;
 import dev.tepui.storage.background.maintenance.ChangeLogTrimmer;
 import dev.tepui.storage.background.maintenance.CompactionPacer;
 import dev.tepui.storage.background.maintenance.ExpiryIndexer;
@@ -38,6 +40,7 @@ import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.control.catalogue.DeletedTableStep;
 import dev.tepui.storage.pool.control.catalogue.FinalBackupStep;
 import dev.tepui.storage.pool.control.catalogue.GenerationSealStep;
@@ -64,6 +67,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Creates, starts and stops the background tasks of a node. Most of them act only for the groups that the node leads.
@@ -73,8 +77,9 @@ public final class BackgroundWork implements AutoCloseable {
     private static final long TRIMMING_MAX_MILLIS = 60_000;
     private static final int DELIVERY_THREADS = 2;
 
-    /** A store, the control of its compactions, and whether the pool has an object store. */
-    public record Storage(Store store, Compactions compactions, SyncDelays syncs, boolean hasObjectStore) {}
+    /** A store, the control of its compactions, its scratch files, and whether the pool has an object store. */
+    public record Storage(
+            Store store, Compactions compactions, SyncDelays syncs, ScratchFiles scratch, boolean hasObjectStore) {}
 
     /**
      * The configured limits.
@@ -104,6 +109,7 @@ public final class BackgroundWork implements AutoCloseable {
     private final CrashGuard crashGuard;
     private final KeptTableEvictor evictor;
     private final BackgroundRunner runner;
+    private final ScratchFiles scratch;
     private final CompletionStage<Void> supportedVersion;
     private boolean closed;
 
@@ -123,6 +129,7 @@ public final class BackgroundWork implements AutoCloseable {
             O observer,
             ObjIntConsumer<String> expired) {
         this.runner = runner;
+        scratch = storage.scratch();
         supportedVersion = pool.placements().supportedVersion();
         Groups groups = pool.groups();
         Tables tables = pool.tables();
@@ -173,15 +180,33 @@ public final class BackgroundWork implements AutoCloseable {
                 pool.consensus().messenger(),
                 runner);
         expirySweeping = add(new ExpirySweeper(
-                groups, tables::current, pool::leads, pool.clock(), runner, limits.collectionMaxBytes(), expired));
-        add(new VectorLoader(pool.vectors(), runner));
+                groups,
+                tables::current,
+                pool::leads,
+                pool.locals()::clientWrites,
+                pool.clock(),
+                runner,
+                limits.collectionMaxBytes(),
+                expired));
         evictor = add(new KeptTableEvictor(pool, storage.store(), runner));
-        add(new KeptExpiry(pool, runner));
-        add(new SpaceReclamation(storage.store(), pool.resourcePressure()::disk, runner));
-        add(new CompactionPacer(storage.compactions(), storage.syncs(), pool.resourcePressure()::disk, runner));
+        addStoreWorkers(pool, storage);
         JobScheduler.Parts jobParts = jobParts(pool, runner);
         crashGuard = new CrashGuard(jobParts, attempts);
         add(new JobScheduler(jobParts, jobs));
+    }
+
+    private void addStoreWorkers(PoolMember pool, Storage storage) {
+        add(new VectorLoader(pool.vectors(), runner));
+        add(new KeptExpiry(pool, runner));
+        add(new SpaceReclamation(storage.store(), pool.resourcePressure()::disk, runner));
+        add(new CompactionPacer(
+                storage.compactions(),
+                storage.syncs(),
+                () -> IntStream.range(0, pool.groups().count())
+                        .mapToLong(pool.locals()::clientWrites)
+                        .sum(),
+                pool.resourcePressure()::disk,
+                runner));
     }
 
     /** A table takes one step at a time, and earlier steps have priority. */
@@ -193,7 +218,7 @@ public final class BackgroundWork implements AutoCloseable {
         tableSteps.addAll(List.of(
                 sealing,
                 new TableReopenStep(groups),
-                new CountingPropagationStep(groups, sinks, pool.clock(), runner),
+                new CountingPropagationStep(ConsumerPropagationStep.of(groups, catalogue), sinks, pool.clock(), runner),
                 new TableRemovalStep(groups, catalogue, finalBackups),
                 new TableDrainStep(catalogue, sealing),
                 new RestoreSwitchStep(groups, catalogue, sealing),
@@ -205,7 +230,11 @@ public final class BackgroundWork implements AutoCloseable {
                 new DeletedTableStep(groups, catalogue, finalBackups, hasObjectStore)));
         TableStepRunner steps =
                 add(new TableStepRunner(tableSteps, catalogue, () -> pool.leadsWithTime(Replica.CATALOGUE), runner));
-        pool.locals().onCatalogueChanges(steps::wake);
+        IndexLoadScheduler indexLoads = add(new IndexLoadScheduler(groups, catalogue, pool::leads, runner, scratch));
+        pool.locals().onCatalogueChanges(() -> {
+            steps.wake();
+            indexLoads.wake();
+        });
     }
 
     private static ChangeLogTrimmer trimming(PoolMember pool, BackgroundRunner runner, long retentionMillis) {
@@ -282,6 +311,11 @@ public final class BackgroundWork implements AutoCloseable {
     /** Completes when the work that must precede a shutdown has ended. */
     public CompletionStage<Void> finish() {
         return Stages.all(finalWork.stream().map(work -> work.finish().get()));
+    }
+
+    /** Returns the files in which loads sort their items. */
+    public ScratchFiles scratch() {
+        return scratch;
     }
 
     /** Returns the threads on which changes are delivered. */

@@ -168,6 +168,13 @@ public enum Metric {
             "table",
             "index",
             "group"),
+    TABLE_LOAD_PERCENT(
+            "tepui_table_load_percent",
+            "Progress of a table's restore or import in a replication group that this member leads, without its"
+                    + " global indexes. The mean over all groups is the progress of the table."
+                    + " Present only during the load.",
+            "table",
+            "group"),
     INDEX_BACKFILL_PERCENT(
             "tepui_index_backfill_percent",
             "Backfill progress of a new index in a replication group that this member leads. The mean over"

@@ -47,6 +47,7 @@ public final class TableSizeMetrics extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         GaugeMetricFamily backfills = family(Metric.INDEX_BACKFILL_PERCENT);
+        GaugeMetricFamily loads = family(Metric.TABLE_LOAD_PERCENT);
         Map<List<String>, ReadReply.StatisticsAre> sizes = new HashMap<>();
         Map<List<String>, ReadReply.StatisticsAre> indexes = new HashMap<>();
         try {
@@ -63,6 +64,9 @@ public final class TableSizeMetrics extends Collector {
                                     statistics(group, number),
                                     ReadReply.StatisticsAre::plus));
                     addBackfills(backfills, group, table);
+                    if (table.status() == Table.Status.LOADING) {
+                        loads.addMetric(List.of(table.name(), ofGroup), loadedPercent(group, table.number()));
+                    }
                 }
             }
         } catch (StoreException | IllegalStateException failed) {
@@ -80,7 +84,7 @@ public final class TableSizeMetrics extends Collector {
         GaugeMetricFamily indexBytes = family(Metric.INDEX_BYTES);
         indexes.forEach((labels, sum) ->
                 indexBytes.addMetric(labels, sum.clampedToZero().sizeBytes()));
-        return List.of(items, bytes, indexBytes, backfills);
+        return List.of(items, bytes, indexBytes, loads, backfills);
     }
 
     /** The numbers of a table's secondary indexes, by name. */
@@ -107,10 +111,21 @@ public final class TableSizeMetrics extends Collector {
                 : ReadReply.StatisticsAre.NONE;
     }
 
+    private double loadedPercent(int group, int number) {
+        GroupLayout layout = sources.groups().layout();
+        return sources.replicas().read(group, new Read.GetLoaded(number)) instanceof ReadReply.LoadedAre(var loaded)
+                ? PERCENT * loaded.share(layout.firstHash(group), layout.lastHash(group))
+                : 0;
+    }
+
     private void addBackfills(GaugeMetricFamily backfills, int group, Table table) {
         GroupLayout layout = sources.groups().layout();
         for (TableIndex index : table.consumers().indexes().all()) {
-            if (index.status() == TableIndex.Status.BACKFILLING
+            if (index.isLoading()) {
+                backfills.addMetric(
+                        List.of(table.name(), index.name(), String.valueOf(group)),
+                        loadedPercent(group, index.number()));
+            } else if (index.status() == TableIndex.Status.BACKFILLING
                     && sources.replicas().read(group, new Read.GetCaptures(table.number()))
                             instanceof ReadReply.CapturesAre known) {
                 Capture capture = known.captures().find(ConsumerPropagationStep.captureOf(index));

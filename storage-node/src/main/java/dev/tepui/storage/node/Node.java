@@ -11,6 +11,7 @@ import dev.tepui.storage.admin.StatusSections;
 import dev.tepui.storage.api.Api;
 import dev.tepui.storage.background.BackgroundWork;
 import dev.tepui.storage.background.job.AttemptJournal;
+import dev.tepui.storage.background.load.ScratchFiles;
 import dev.tepui.storage.background.maintenance.SplitPolicy;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.feature.Core;
@@ -50,6 +51,7 @@ import dev.tepui.storage.pool.member.membership.ReadinessLog;
 import dev.tepui.storage.pool.member.membership.ServiceReadiness;
 import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.Placements;
+import dev.tepui.storage.pool.request.protection.ResourcePressure;
 import dev.tepui.storage.task.Machine;
 import dev.tepui.storage.task.PeriodicTask;
 import dev.tepui.storage.wire.json.TableDefinitionJson;
@@ -197,11 +199,20 @@ public final class Node implements AutoCloseable {
     }
 
     private BackgroundWork backgroundWork(NodeDirectory directory) {
+        ResourcePressure pressure = pool.resourcePressure();
+        ScratchFiles scratch = new ScratchFiles(
+                directory.scratch(),
+                () -> pressure.disk().freeBytes() - pressure.reserveBytes(),
+                encryption.ring() != null);
         return new BackgroundWork(
                 pool,
                 runner,
                 new BackgroundWork.Storage(
-                        engines.store(), engines.compactions(), engines.syncDelays(), objectStores.ofPool() != null),
+                        engines.store(),
+                        engines.compactions(),
+                        engines.syncDelays(),
+                        scratch,
+                        objectStores.ofPool() != null),
                 new BackgroundWork.Limits(
                         configuration.streamRetentionMillis(),
                         configuration.collectionMaxBytes(),

@@ -324,6 +324,12 @@ public final class LocalGroups implements LocalReplicas, ReplicaStates, Recovery
         return local == null ? List.of() : local.machine.writtenHashes();
     }
 
+    /** Counts the item writes of clients that the local replica of a group has applied since it was opened. */
+    public long clientWrites(int group) {
+        Local local = local(group);
+        return local == null ? 0 : local.machine.clientWrites();
+    }
+
     /** Returns the local replica's part in comparisons; empty if there is no local replica. */
     public Optional<ComparedReplica> comparison(int group) {
         return Optional.ofNullable(local(group)).map(local -> local.machine.comparison());

@@ -27,7 +27,7 @@ public final class FullTableStates {
         states.add(MigrationStates.section(groups));
         states.add(ScalingFeature::describe);
         states.add(TableBackups.section(groups, obstacle));
-        states.add(RestoreStates.section(REGION));
+        states.add(RestoreStates.section(groups, REGION));
         return states;
     }
 }

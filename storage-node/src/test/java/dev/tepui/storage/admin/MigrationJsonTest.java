@@ -86,7 +86,8 @@ class MigrationJsonTest {
 
     private MigrationSession follow() throws IOException {
         put(manifest());
-        done(new ConsumerPropagationStep(groups).take(groups.catalogue().get("orders")));
+        done(new ConsumerPropagationStep(groups, () -> false)
+                .take(groups.catalogue().get("orders")));
         MigrationSession session =
                 done(new Migrations(groups, tables).claim(groups.catalogue().get("orders")));
         done(session.save(new MigrationCheckpoint(PROGRESS, null)));

@@ -56,6 +56,8 @@ public record Size(
         FRESHNESS,
         /** Backups and restores against writing the same number of items. */
         BACKUPS,
+        /** Jobs on whole tables against PostgreSQL. */
+        JOBS,
         /** Bulk puts against BatchWriteItem. */
         BULK_PUTS,
         /** Secured members against unsecured ones. */
@@ -253,6 +255,16 @@ public record Size(
     /** Smoke test of {@link #BACKUPS}. */
     public static final Size BACKUPS_SMOKE = new Size(Subject.BACKUPS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
+    /** Jobs on a table of a million items, unless {@code ITEMS} is set. */
+    static final Size JOBS = new Size(
+            Subject.JOBS,
+            NEXT_TO_NOTHING,
+            BLINK,
+            List.of(Long.parseLong(System.getenv().getOrDefault("ITEMS", "1000000"))));
+
+    /** Smoke test of {@link #JOBS}. */
+    public static final Size JOBS_SMOKE = new Size(Subject.JOBS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
     /** Bulk puts on one and on three members. */
     static final Size BULK = new Size(Subject.BULK_PUTS, NEXT_TO_NOTHING, BLINK, List.of(100_000L, 1_000_000L));
 
@@ -375,6 +387,8 @@ public record Size(
             case "freshness-smoke" -> FRESHNESS_SMOKE;
             case "backups" -> BACKUPS;
             case "backups-smoke" -> BACKUPS_SMOKE;
+            case "jobs" -> JOBS;
+            case "jobs-smoke" -> JOBS_SMOKE;
             case "bulk" -> BULK;
             case "bulk-smoke" -> BULK_SMOKE;
             case "security" -> SECURITY;
@@ -392,7 +406,7 @@ public record Size(
                 throw new IllegalArgumentException("unknown SIZE " + name
                         + "; use full, manual, smoke, vectors-fewer, data-less, disks-large, peers-long, variants,"
                         + " or one of peers, disks, groups, targets, flat, cells, tables, tenants, data,"
-                        + " transactions,"
+                        + " jobs, transactions,"
                         + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
                         + " vectors and graph, optionally with the suffix -smoke");
         };

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * A PostgreSQL primary with two standbys on the loopback interface. A commit waits for the primary's sync and for that
- * of either standby, which is the durability of three members. Each server has {@link PodVolumes}.
+ * of either standby, which is the durability of three members. Each server can have {@link PodVolumes}.
  */
 public final class PostgresCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -48,15 +48,17 @@ public final class PostgresCluster implements AutoCloseable {
 
     private final Path binaries;
     private final Path directory;
+    /** Null if the servers use the plain disk. */
     private final PodVolumes volumes;
+
     private final int port = Ports.allocate();
     private final List<ChildProcess> processes = new ArrayList<>();
 
-    private PostgresCluster(Path binaries) throws IOException {
+    private PostgresCluster(Path binaries, boolean hasVolumes) throws IOException {
         this.binaries = binaries;
         // The benchmark's own directory is closed to the server's user.
         directory = Files.createTempDirectory("tepui-postgres");
-        volumes = new PodVolumes(directory);
+        volumes = hasVolumes ? new PodVolumes(directory) : null;
         transferToOwner(directory);
     }
 
@@ -68,7 +70,9 @@ public final class PostgresCluster implements AutoCloseable {
     }
 
     private Path dataOf(String server) {
-        return transferToOwner(volumes.of(server).root()).resolve("data");
+        return volumes == null
+                ? directory.resolve(server)
+                : transferToOwner(volumes.of(server).root()).resolve("data");
     }
 
     /**
@@ -92,8 +96,8 @@ public final class PostgresCluster implements AutoCloseable {
     }
 
     /** Starts a cluster whose table {@code items} has the keys 1 to {@code items}, with rows of about 1 KiB. */
-    static PostgresCluster start(long items, Path logs) throws IOException {
-        PostgresCluster cluster = new PostgresCluster(binaries());
+    static PostgresCluster start(long items, Path logs, boolean hasVolumes) throws IOException {
+        PostgresCluster cluster = new PostgresCluster(binaries(), hasVolumes);
         try {
             cluster.bootstrap(items, logs);
             return cluster;
@@ -116,8 +120,10 @@ public final class PostgresCluster implements AutoCloseable {
                 VACUUM ANALYZE items;""".formatted(items));
         for (String name : List.of("standby-1", "standby-2")) {
             run("", "pg_basebackup", "--dbname=" + url(port), "--checkpoint=fast", "-R", "--pgdata=" + dataOf(name));
-            // The page cache of the copy is outside the server's memory limit.
-            volumes.of(name).remount();
+            if (volumes != null) {
+                // The page cache of the copy is outside the server's memory limit.
+                volumes.of(name).remount();
+            }
             startServer(name, Ports.allocate(), logs);
         }
         processes.getFirst().awaitUntil("both standbys replicate", this::hasBothStandbys, PATIENCE);
@@ -133,7 +139,9 @@ public final class PostgresCluster implements AutoCloseable {
         Path log = logs.resolve("postgres-" + name + ".log");
         List<String> command = command("postgres", "-D", dataOf(name).toString(), "--port=" + serverPort);
         ChildProcess server = ChildProcess.start(command, Map.of(), directory, log);
-        volumes.limitMemory(server);
+        if (volumes != null) {
+            volumes.limitMemory(server);
+        }
         processes.add(server);
         server.awaitUntil("PostgreSQL is ready; see " + log, () -> isReady(serverPort), PATIENCE);
     }
@@ -175,16 +183,44 @@ public final class PostgresCluster implements AutoCloseable {
 
     /** Like {@link VolumePool#settle}, and waits until the standbys have applied all commits. */
     public void settle() throws IOException {
-        volumes.limit(CloudVolume.Limits.NONE);
+        limit(CloudVolume.Limits.NONE);
         String behind = "SELECT count(*) FROM pg_stat_replication WHERE replay_lsn < '"
                 + sql("SELECT pg_current_wal_flush_lsn()") + "'";
         processes
                 .getFirst()
                 .awaitUntil("the standbys have caught up", () -> sql(behind).equals("0"), PATIENCE);
-        volumes.limit(CloudVolume.Limits.GP3);
+        limit(CloudVolume.Limits.GP3);
     }
 
-    private String sql(String statements) {
+    private void limit(CloudVolume.Limits limits) {
+        if (volumes != null) {
+            volumes.limit(limits);
+        }
+    }
+
+    /** A directory that the servers can read. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** Saves a table for {@link #restore}. */
+    public void dump(String table) {
+        run("", "pg_dump", "--format=custom", "--compress=1", "--table=" + table, "--file=dump", url(port));
+    }
+
+    /** Restores the table of the last {@link #dump} with its primary key. */
+    public void restore(boolean withIndexes) throws IOException {
+        Files.write(
+                directory.resolve("contents"),
+                run("", "pg_restore", "--list", "dump")
+                        .lines()
+                        .filter(line -> withIndexes || !line.contains(" INDEX "))
+                        .toList());
+        run("", "pg_restore", "--use-list=contents", "--exit-on-error", "--dbname=" + url(port), "dump");
+    }
+
+    /** Runs statements, and returns their output. */
+    public String sql(String statements) {
         return run(statements, "psql", "-XAtq", "--set=ON_ERROR_STOP=1", url(port))
                 .strip();
     }
@@ -207,7 +243,11 @@ public final class PostgresCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        volumes.close();
+        if (volumes == null) {
+            processes.reversed().forEach(server -> server.stop(PATIENCE));
+        } else {
+            volumes.close();
+        }
         DirectoryTree.delete(directory);
     }
 }

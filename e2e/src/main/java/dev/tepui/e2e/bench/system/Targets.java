@@ -253,7 +253,12 @@ public final class Targets implements AutoCloseable {
 
     /** A new PostgreSQL cluster with a table of this size. The caller closes it. */
     public PostgresCluster postgres(long items) throws IOException {
-        return PostgresCluster.start(items, work);
+        return PostgresCluster.start(items, work, true);
+    }
+
+    /** A new PostgreSQL cluster on the plain disk. The caller closes it. */
+    public PostgresCluster plainPostgres() throws IOException {
+        return PostgresCluster.start(0, work, false);
     }
 
     /** A new Kafka broker. The caller closes it. */

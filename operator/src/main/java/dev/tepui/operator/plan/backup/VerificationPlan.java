@@ -32,8 +32,9 @@ public sealed interface VerificationPlan {
      * @param backup the backup's name
      * @param wanted the number of items in the backup
      * @param found the number of restored items
+     * @param took the time from the creation of the table until it was ready
      */
-    record Done(Table table, String backup, long wanted, long found) implements VerificationPlan {
+    record Done(Table table, String backup, long wanted, long found, Duration took) implements VerificationPlan {
         public boolean isVerified() {
             return wanted == found;
         }
@@ -110,7 +111,12 @@ public sealed interface VerificationPlan {
         Long held = backup.get().getStatus().itemCount;
         Long found = table.getStatus().itemCount;
         return Objects.equals(held, found) || ready.get().plus(COUNTED_WITHIN).isBefore(now)
-                ? new Done(table, name, held, found)
+                ? new Done(
+                        table,
+                        name,
+                        held,
+                        found,
+                        Duration.between(Instant.parse(table.getMetadata().getCreationTimestamp()), ready.get()))
                 : new Wait(table);
     }
 

@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.api.operation.legacy.LegacyConditions;
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.expression.Condition;
 import dev.tepui.storage.model.expression.ConditionEvaluator;
 import dev.tepui.storage.model.expression.ConditionParser;
@@ -8,6 +9,7 @@ import dev.tepui.storage.model.expression.Operand;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.expression.Substitutions;
 import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.util.List;
@@ -19,9 +21,10 @@ import java.util.TreeSet;
  *
  * @param condition null accepts every item
  * @param paths the paths that the condition uses
+ * @param attributes the attributes in which those paths begin
  * @param name the filter's name in error messages
  */
-public record Filter(Condition condition, List<Operand.Path> paths, String name) {
+public record Filter(Condition condition, List<Operand.Path> paths, AttributeSelection attributes, String name) {
     /** The request's FilterExpression, or the legacy parameter that it replaces. */
     public static Filter of(Structure request, String older, Substitutions substitutions) {
         String expression = request.string("FilterExpression");
@@ -32,7 +35,8 @@ public record Filter(Condition condition, List<Operand.Path> paths, String name)
 
     /** A filter with the given condition; null accepts every item. */
     public static Filter of(Condition condition, String name) {
-        return new Filter(condition, condition == null ? List.of() : Paths.of(condition), name);
+        List<Operand.Path> paths = condition == null ? List.of() : Paths.of(condition);
+        return new Filter(condition, paths, AttributeSelection.ofPaths(paths), name);
     }
 
     /** Whether every item passes. */
@@ -42,6 +46,11 @@ public record Filter(Condition condition, List<Operand.Path> paths, String name)
 
     public boolean passes(Map<String, AttributeValue> item) {
         return condition == null || ConditionEvaluator.holds(condition, item);
+    }
+
+    /** Whether an item in the value encoding passes. */
+    public boolean passes(Bytes item) {
+        return condition == null || passes(attributes.decode(item.array()));
     }
 
     /** Whether the index projects every attribute that the condition uses. */

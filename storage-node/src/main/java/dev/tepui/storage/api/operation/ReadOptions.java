@@ -1,6 +1,7 @@
 package dev.tepui.storage.api.operation;
 
 import dev.tepui.storage.api.operation.legacy.LegacyProjection;
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.expression.Paths;
 import dev.tepui.storage.model.expression.Projection;
@@ -30,9 +31,7 @@ public record ReadOptions(Projection projection, boolean consistent) {
     /** Whether the projection selects nothing of an item. */
     public boolean selectsNothing(Bytes item) {
         return projection != null
-                && projection
-                        .applyTo(ItemCodec.decode(item.array()).attributes())
-                        .isEmpty();
+                && projection.applyTo(projected().decode(item.array())).isEmpty();
     }
 
     /** Writes the requested attributes of an item as an object. A whole item is written directly from its bytes. */
@@ -40,8 +39,12 @@ public record ReadOptions(Projection projection, boolean consistent) {
         if (projection == null) {
             out.item(item);
         } else {
-            out.item(item, ItemCodec.decode(item.array()).attributes(), projection);
+            out.item(item, projected(), projection);
         }
+    }
+
+    private AttributeSelection projected() {
+        return AttributeSelection.ofPaths(projection.paths());
     }
 
     /** The read units for an item, always based on its full size. Null means that the item does not exist. */

@@ -70,7 +70,7 @@ public record Selection(Kind kind, Projection projection) {
     }
 
     /** The selected paths; empty if there is no projection. */
-    List<Operand.Path> paths() {
+    public List<Operand.Path> paths() {
         return projection == null ? List.of() : projection.paths();
     }
 

@@ -35,7 +35,7 @@ record Backfill(Groups groups, BackgroundBudget budget, Table table, int group, 
 
     /** Records the next items after a position. Completes with false if the table can no longer be read. */
     CompletionStage<Boolean> recordAfter(Bytes after) {
-        int bytesMax = budget.stepBytes() / (budget.isLimited() ? STEPS_BESIDE_CLIENTS : 1);
+        int bytesMax = budget.stepBytes() / (budget.hasClients() ? STEPS_BESIDE_CLIENTS : 1);
         int itemsMax = Math.min(ITEMS_MAX, bytesMax / ITEM_BYTES);
         Read read = consumer.wantsDeletions()
                 ? new Read.GetPlaces(table.number(), after, itemsMax)

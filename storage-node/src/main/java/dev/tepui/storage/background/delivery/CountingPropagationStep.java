@@ -9,7 +9,6 @@ import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.pool.control.catalogue.ConsumerPropagationStep;
 import dev.tepui.storage.pool.control.catalogue.TableStep;
-import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.pool.request.placement.PoolTime;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timing;
@@ -24,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Counts the undelivered changes of a table's removed sinks as dropped, and then runs {@link ConsumerPropagationStep},
  * which releases them. A group that has released them has none to count, so a retry counts only the remaining groups.
  */
-public record CountingPropagationStep(Groups groups, SinkObserver observer, PoolTime poolTime, Timing timer)
+public record CountingPropagationStep(
+        ConsumerPropagationStep propagation, SinkObserver observer, PoolTime poolTime, Timing timer)
         implements TableStep {
     private static final Logger LOG = LoggerFactory.getLogger(CountingPropagationStep.class);
 
@@ -40,7 +40,7 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
     /** A deletion that follows a removal at once would release the backlog too, so this step must precede it. */
     @Override
     public boolean isNeeded(Table table) {
-        return new ConsumerPropagationStep(groups).isNeeded(table)
+        return propagation.isNeeded(table)
                 || table.status() == Table.Status.DELETING
                         && !table.consumers().sinks().all().stream().allMatch(TableSink::isWanted);
     }
@@ -55,7 +55,7 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
         return Stages.all(table.consumers().sinks().all().stream()
                         .filter(sink -> !sink.isWanted())
                         .map(sink -> new BacklogCount(this, table, sink).run()))
-                .thenCompose(counted -> new ConsumerPropagationStep(groups).take(table));
+                .thenCompose(counted -> propagation.take(table));
     }
 
     /** One pass over the backlog of a sink. The changes after its removal were never meant for it. */
@@ -66,12 +66,14 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
         }
 
         CompletableFuture<Void> run() {
-            return Stages.all(IntStream.range(0, step.groups.count()).mapToObj(group -> countIn(group)));
+            return Stages.all(
+                    IntStream.range(0, step.propagation.groups().count()).mapToObj(group -> countIn(group)));
         }
 
         /** An unavailable group must not keep the others from releasing their changes. */
         private CompletionStage<Void> countIn(int group) {
-            return step.groups
+            return step.propagation
+                    .groups()
                     .read(group, new Read.GetCaptures(table.number()), true)
                     .thenCompose(reply -> countIn(
                             group,
@@ -129,7 +131,8 @@ public record CountingPropagationStep(Groups groups, SinkObserver observer, Pool
         }
 
         private CompletionStage<List<Change>> pageAfter(int group, Position after) {
-            return step.groups
+            return step.propagation
+                    .groups()
                     .read(group, new Read.GetChanges(table.number(), after, PAGE_CHANGES, PAGE_BYTES), true)
                     .thenApply(reply -> reply instanceof ReadReply.ChangesAre page ? page.changes() : List.of());
         }

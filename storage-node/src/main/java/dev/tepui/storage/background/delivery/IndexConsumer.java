@@ -4,7 +4,6 @@ import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
-import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.index.IndexEntry;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Applies item changes to a global secondary index. Each group that holds index entries receives the resulting entry
@@ -51,10 +51,10 @@ public record IndexConsumer(
      */
     record Entries(Map<Integer, List<Command.EntryChange>> byGroup, long units, Map<Bytes, Long> unitsByKey) {}
 
-    /** Returns one consumer for each index that the table should have. */
+    /** Returns one consumer for each index that is ready for changes. */
     public static List<ChangeConsumer> of(Groups groups, DeliveryObserver observer, Table table, KeyCounters counters) {
         return table.consumers().indexes().all().stream()
-                .filter(TableIndex::isWanted)
+                .filter(TableIndex::receivesChanges)
                 .<ChangeConsumer>map(index -> new IndexConsumer(
                         groups,
                         observer,
@@ -103,13 +103,13 @@ public record IndexConsumer(
 
     /** Pure. */
     Entries entryChanges(GroupLayout layout, List<Change> changes) {
-        KeyCodec codec = KeyCodec.ofGlobalIndex(schema);
+        Function<Bytes, IndexEntry> entries = IndexEntry.ofStored(schema);
         Map<Integer, List<Command.EntryChange>> byGroup = new TreeMap<>();
         Map<Bytes, Long> unitsByKey = new HashMap<>();
         long units = 0;
         for (Change change : changes) {
-            IndexEntry before = entry(codec, change.oldItem());
-            IndexEntry after = entry(codec, change.newItem());
+            IndexEntry before = entry(entries, change.oldItem());
+            IndexEntry after = entry(entries, change.newItem());
             units += change.cause() == Change.Cause.CLIENT ? IndexEntry.writeUnits(before, after, 0) : 0;
             boolean samePlace = before != null && after != null && before.key().equals(after.key());
             if (keys != null && change.cause() == Change.Cause.CLIENT) {
@@ -135,8 +135,8 @@ public record IndexConsumer(
         }
     }
 
-    private IndexEntry entry(KeyCodec codec, Bytes itemOrNull) {
-        return itemOrNull == null ? null : IndexEntry.ofStored(schema, codec, itemOrNull.array());
+    private static IndexEntry entry(Function<Bytes, IndexEntry> entries, Bytes itemOrNull) {
+        return itemOrNull == null ? null : entries.apply(itemOrNull);
     }
 
     private static void add(

@@ -12,6 +12,7 @@ import dev.tepui.storage.task.PeriodicWorker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -38,19 +39,28 @@ public final class CompactionPacer extends PeriodicWorker {
 
     private final Compactions compactions;
     private final SyncDelays syncs;
+    private final LongSupplier clientWrites;
     private final Executor thread;
     private final Supplier<Disk> disk;
     private final BackgroundBudget budget;
 
     // Accessed by one run at a time.
     private long transferredBytes;
+    private long appliedWrites;
     private double factor = Double.POSITIVE_INFINITY;
     private boolean isActive;
 
-    public CompactionPacer(Compactions compactions, SyncDelays syncs, Supplier<Disk> disk, BackgroundRunner runner) {
+    /** @param clientWrites counts the item writes of clients that this member's replicas have applied */
+    public CompactionPacer(
+            Compactions compactions,
+            SyncDelays syncs,
+            LongSupplier clientWrites,
+            Supplier<Disk> disk,
+            BackgroundRunner runner) {
         super("compaction-pacing", PERIOD_MILLIS, runner);
         this.compactions = compactions;
         this.syncs = syncs;
+        this.clientWrites = clientWrites;
         this.disk = disk;
         this.budget = runner.budget();
         // RocksDB holds the lock of its properties during some disk operations, which must not block the timer.
@@ -59,10 +69,15 @@ public final class CompactionPacer extends PeriodicWorker {
 
     @Override
     protected CompletionStage<Void> round() {
+        long writes = clientWrites.getAsLong();
+        if (writes > appliedWrites) {
+            budget.recordReplicatedWrites();
+        }
+        appliedWrites = writes;
         SyncDelays.Verdict verdict = syncs.poll();
         return isActive
                         || verdict != SyncDelays.Verdict.UNKNOWN
-                        || budget.isLimited()
+                        || budget.hasClients()
                         || compactions.transferredBytes() != transferredBytes
                 ? CompletableFuture.runAsync(() -> adapt(verdict), thread)
                 : CompletableFuture.completedFuture(null);
@@ -72,7 +87,7 @@ public final class CompactionPacer extends PeriodicWorker {
         long bytes = compactions.transferredBytes() - transferredBytes;
         transferredBytes += bytes;
         Compactions.Backlog backlog = compactions.backlog();
-        budget.charge(Work.COMPACTION, Costs.ofBytes(bytes / TRANSFERS), factor);
+        budget.record(Work.COMPACTION, Costs.ofBytes(bytes / TRANSFERS), factor);
         budget.recordStore(bytes, verdict, backlog.cycles());
         factor = budget.isLimited() ? cpuFactor(backlog) : Double.POSITIVE_INFINITY;
         double byCpu = factor * CPU_SHARE * budget.cpus() * TRANSFERS * Pacer.BYTES_PER_MICRO * 1e6;

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -36,14 +37,11 @@ import java.util.function.Supplier;
  * itself as soon as it knows the TTL setting.
  */
 public final class ExpiryIndexer extends PeriodicWorker {
-    /**
-     * At most ten pages per second and group: on the order of ten thousand items per second in total, which clients
-     * hardly notice.
-     */
     private static final long PERIOD_MILLIS = 100;
 
-    private static final int PAGE_ITEMS = 500;
-    private static final int PAGE_BYTES = 256 << 10;
+    /** An item costs as much as this many bytes. */
+    private static final int ITEM_BYTES = 256;
+
     private static final Bytes START = new Bytes(new byte[0]);
 
     private final Groups groups;
@@ -51,6 +49,7 @@ public final class ExpiryIndexer extends PeriodicWorker {
     private final Supplier<Catalogue> catalogue;
     private final Supplier<List<Table>> expiring;
     private final IntPredicate leads;
+    private final AtomicBoolean hasIndexed = new AtomicBoolean();
 
     /** The backfills that are known to be complete and need no further check. */
     private final Set<Backfill> complete = ConcurrentHashMap.newKeySet();
@@ -75,6 +74,7 @@ public final class ExpiryIndexer extends PeriodicWorker {
         this.catalogue = catalogue;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.leads = leads;
+        task.withDelay(() -> hasIndexed.getAndSet(false) ? 0 : PERIOD_MILLIS);
     }
 
     /** Processes one page of each incomplete table and group. */
@@ -132,8 +132,8 @@ public final class ExpiryIndexer extends PeriodicWorker {
                 through == null ? START : KeyCodec.after(through),
                 null,
                 Read.Direction.FORWARD,
-                PAGE_ITEMS,
-                Math.min(PAGE_BYTES, budget.stepBytes()));
+                budget.stepBytes() / ITEM_BYTES,
+                budget.stepBytes());
         return groups.read(group, range, false).thenCompose(reply -> {
             if (!(reply instanceof ReadReply.Page page)) {
                 return CompletableFuture.completedFuture(null);
@@ -146,7 +146,10 @@ public final class ExpiryIndexer extends PeriodicWorker {
             Command index =
                     new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), through);
             long cost = Costs.ofWrite(page.items().size(), page.scannedBytes());
-            return groups.write(group, index).thenCompose(indexed -> budget.spend(Work.EXPIRY, cost));
+            return groups.write(group, index).thenCompose(indexed -> {
+                hasIndexed.set(page.lastKey() != null || hasIndexed.get());
+                return budget.spend(Work.EXPIRY, cost);
+            });
         });
     }
 }

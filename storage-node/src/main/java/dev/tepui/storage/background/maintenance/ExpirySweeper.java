@@ -8,6 +8,7 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.LocalIndexes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.admission.Costs;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,51 +47,20 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
 
     private static final int PAUSE_MAX_SECONDS = 30;
 
-    /** Items per log entry, as in BatchWriteItem, so that large items do not delay other writes for long. */
-    private static final int BATCH_ITEMS = 25;
+    private static final int IDLE_ITEMS = 1_000;
 
-    /** Items per scan. In a mass expiry, a scan that skips the entries deleted so far takes longer than a batch. */
-    private static final int SCAN_ITEMS = 1_000;
-
-    /**
-     * Every scan has to skip deleted entries until the store compacts them. A scan therefore usually starts shortly
-     * before the last one that found nothing more. Only occasionally does it start from the beginning, to find items
-     * that were written long after their expiry time.
-     */
-    private static final long SEARCH_BACK_SECONDS = 30;
-
-    private static final long SEARCH_ALL_SECONDS = 30;
-    private static final double URGENT_LAG_SECONDS = 300;
-    private static final double URGENCY_MAX = 8;
-
-    /** Deleting an old item reads it from the disk, and also deletes its entry in the expiry index. */
-    private static final int COST_FACTOR = 4;
+    /** Large items end a log entry early, so that it does not delay other writes for long. */
+    private static final int BATCH_BYTES = 2 << 20;
 
     private record GroupTable(int group, int table) {}
 
     /** A table's turn in one group, which ends at {@code untilMillis}. */
-    private record Turn(int group, Table table, long nowSeconds, long untilMillis, long lagSeconds) {}
-
-    /**
-     * Scans start at {@code fromSeconds}. The last full one was at {@code sinceSeconds}, the last of all at
-     * {@code endedSeconds}.
-     */
-    private record Search(long fromSeconds, long sinceSeconds, long endedSeconds) {
-        static final Search ALL = new Search(0, 0, 0);
-
-        long from(long nowSeconds) {
-            // The clock may have moved in either direction.
-            return Math.abs(nowSeconds - sinceSeconds) >= SEARCH_ALL_SECONDS ? 0 : fromSeconds;
-        }
-
-        Search foundNothingMore(long fromNow, long nowSeconds) {
-            return new Search(nowSeconds - SEARCH_BACK_SECONDS, fromNow == 0 ? nowSeconds : sinceSeconds, nowSeconds);
-        }
-    }
+    private record Turn(int group, Table table, long nowSeconds, long untilMillis, SweepPace pace) {}
 
     private final Groups groups;
     private final Supplier<Catalogue> catalogue;
     private final IntPredicate leads;
+    private final IntToLongFunction clientWrites;
     private final PoolTime poolTime;
     private final BackgroundRunner runner;
     private final long collectionMaxBytes;
@@ -97,12 +68,17 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
     private final TokenBucket budget;
     private final Supplier<List<Table>> expiring;
 
-    private final Map<GroupTable, Search> searches = new ConcurrentHashMap<>();
+    private final Map<Integer, SweepPace> paces = new ConcurrentHashMap<>();
+
+    /** When a search last found nothing, in epoch seconds. */
+    private final Map<GroupTable, Long> searches = new ConcurrentHashMap<>();
+
     private final Map<Integer, Long> lags = new ConcurrentHashMap<>();
     private int turn;
 
     /**
      * @param leads whether this node leads a group
+     * @param clientWrites counts the item writes of clients in a group's local replica
      * @param collectionMaxBytes the maximum size of an item collection
      * @param deleted is notified, on any thread, of the number of items deleted from a table
      */
@@ -110,6 +86,7 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
             Groups groups,
             Supplier<Catalogue> catalogue,
             IntPredicate leads,
+            IntToLongFunction clientWrites,
             PoolTime poolTime,
             BackgroundRunner runner,
             long collectionMaxBytes,
@@ -118,6 +95,7 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
         this.groups = groups;
         this.catalogue = catalogue;
         this.leads = leads;
+        this.clientWrites = clientWrites;
         this.poolTime = poolTime;
         this.runner = runner;
         this.collectionMaxBytes = collectionMaxBytes;
@@ -163,80 +141,80 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
     private CompletionStage<Long> sweep(int group, List<Table> tables, long nowSeconds) {
         CompletionStage<Long> lag = CompletableFuture.completedFuture(0L);
         int pauseSeconds = Math.min(tables.size() / SEARCHES_PER_SECOND, PAUSE_MAX_SECONDS);
+        SweepPace pace = paces.computeIfAbsent(group, none -> new SweepPace());
+        pace.resume(clientWrites.applyAsLong(group));
         for (Table table : tables) {
-            Search last = searches.getOrDefault(new GroupTable(group, table.number()), Search.ALL);
-            if (Math.abs(nowSeconds - last.endedSeconds()) < pauseSeconds) {
-                continue;
+            // The clock may have moved in either direction.
+            if (Math.abs(nowSeconds - searches.getOrDefault(new GroupTable(group, table.number()), 0L))
+                    >= pauseSeconds) {
+                lag = lag.thenCompose(
+                        before -> sweep(new Turn(group, table, nowSeconds, runner.nowMillis() + PERIOD_MILLIS, pace))
+                                .thenApply(here -> Math.max(before, here)));
             }
-            lag = lag.thenCompose(before -> sweep(group, table, nowSeconds, runner.nowMillis() + PERIOD_MILLIS)
-                    .thenApply(here -> Math.max(before, here)));
         }
         return lag;
     }
 
-    /**
-     * Completes with the lag found by the first scan, in seconds.
-     *
-     * @param untilMillis the end of this table's turn
-     */
-    private CompletionStage<Long> sweep(int group, Table table, long nowSeconds, long untilMillis) {
-        GroupTable place = new GroupTable(group, table.number());
-        Search search = searches.getOrDefault(place, Search.ALL);
-        long from = search.from(nowSeconds);
-        boolean paused = this.catalogue.get().sweeps().paused();
-        Read read = new Read.GetExpired(table.number(), from, nowSeconds, paused ? 0 : SCAN_ITEMS);
-        return groups.read(group, read, false).thenCompose(reply -> {
-            if (!(reply instanceof ReadReply.ExpiredAre expired)) {
+    /** Deletes one batch after another. Completes with the lag that the first has found, in seconds. */
+    private CompletionStage<Long> sweep(Turn turn) {
+        Read read = new Read.GetExpired(turn.table().number(), 0, turn.nowSeconds(), batchItems(turn));
+        return groups.read(turn.group(), read, false).thenCompose(reply -> {
+            if (!(reply instanceof ReadReply.ExpiredAre expired) || expired.oldestSeconds() == 0) {
+                searches.put(new GroupTable(turn.group(), turn.table().number()), turn.nowSeconds());
                 return CompletableFuture.completedFuture(0L);
             }
-            if (expired.oldestSeconds() == 0) {
-                searches.put(place, search.foundNothingMore(from, nowSeconds));
-                return CompletableFuture.completedFuture(0L);
-            }
-            long lag = nowSeconds - expired.oldestSeconds();
-            Turn current = new Turn(group, table, nowSeconds, untilMillis, lag);
-            return deleteInBatches(current, expired.positions())
-                    .thenCompose(hasDeletedAll -> hasDeletedAll
-                            ? sweep(group, table, nowSeconds, untilMillis).thenApply(later -> lag)
+            long lag = turn.nowSeconds() - expired.oldestSeconds();
+            return delete(turn, expired.positions())
+                    .thenCompose(items -> items > 0 && runner.nowMillis() < turn.untilMillis()
+                            ? runner.after(0).thenCompose(next -> sweep(turn)).thenApply(later -> lag)
                             : CompletableFuture.completedFuture(lag));
         });
     }
 
+    private int batchItems(Turn turn) {
+        Catalogue now = catalogue.get();
+        int besideClients = turn.pace().nextBatch(clientWrites.applyAsLong(turn.group()));
+        if (now.sweeps().paused()) {
+            return 0;
+        }
+        if (!now.supports(PoolFeature.LARGE_SWEEPS)) {
+            return SweepPace.SMALL_ITEMS;
+        }
+        return runner.budget().hasClients() ? besideClients : IDLE_ITEMS;
+    }
+
+    /** Completes with the number of deleted items, which the rate limit may reduce. */
+    private CompletionStage<Integer> delete(Turn turn, List<Bytes> positions) {
+        int granted = take(positions.size());
+        if (granted == 0) {
+            return CompletableFuture.completedFuture(0);
+        }
+        Command command = new Command.DeleteExpired(
+                turn.table().number(),
+                turn.nowSeconds(),
+                positions.subList(0, granted),
+                LocalIndexes.of(turn.table(), collectionMaxBytes),
+                catalogue.get().supports(PoolFeature.LARGE_SWEEPS) ? BATCH_BYTES : Command.DeleteExpired.UNLIMITED);
+        CompletionStage<Void> paid = turn.pace().tryPay(granted)
+                ? CompletableFuture.completedFuture(null)
+                : runner.budget().spend(Work.EXPIRY, Costs.ofWrite(granted, 0));
+        return paid.thenCompose(ready -> groups.write(turn.group(), command)).thenApply(reply -> {
+            int items = reply instanceof Reply.Swept swept ? swept.items() : 0;
+            if (items > 0) {
+                deleted.accept(turn.table().name(), items);
+            }
+            return items;
+        });
+    }
+
+    private synchronized int take(int items) {
+        return budget.takeUpTo(items);
+    }
+
     /** Keeps the whole refill of a long round. A rate below one item per second must accumulate a whole item. */
-    private void refill(double perSecond) {
+    private synchronized void refill(double perSecond) {
         long now = runner.nowMillis();
         long burstMillis = Math.max(PERIOD_MILLIS, now - budget.atMillis());
         budget.refill(perSecond, Math.max(1, perSecond * burstMillis / 1_000), now);
-    }
-
-    /** Completes with false if there are no positions, or if the turn or the rate limit has ended first. */
-    private CompletionStage<Boolean> deleteInBatches(Turn turn, List<Bytes> positions) {
-        boolean isOver = runner.nowMillis() >= turn.untilMillis();
-        int granted = isOver ? 0 : budget.takeUpTo(Math.min(BATCH_ITEMS, positions.size()));
-        if (granted == 0) {
-            return CompletableFuture.completedFuture(false);
-        }
-        return pay(granted, turn.lagSeconds())
-                .thenCompose(
-                        paid -> delete(turn.group(), turn.table(), turn.nowSeconds(), positions.subList(0, granted)))
-                .thenCompose(deleted -> granted == positions.size()
-                        ? CompletableFuture.completedFuture(true)
-                        : deleteInBatches(turn, positions.subList(granted, positions.size())));
-    }
-
-    /** Expiry gains priority with its lag, because items keep expiring. */
-    private CompletionStage<Void> pay(int items, long lagSeconds) {
-        double urgency = Math.clamp(1 + lagSeconds / URGENT_LAG_SECONDS, 1, URGENCY_MAX);
-        return runner.budget().spend(Work.EXPIRY, Costs.ofWrite(COST_FACTOR * items, 0), urgency);
-    }
-
-    private CompletionStage<Void> delete(int group, Table table, long nowSeconds, List<Bytes> positions) {
-        Command command = new Command.DeleteExpired(
-                table.number(), nowSeconds, positions, LocalIndexes.of(table, collectionMaxBytes));
-        return groups.write(group, command).thenAccept(reply -> {
-            if (reply instanceof Reply.Swept swept) {
-                this.deleted.accept(table.name(), swept.items());
-            }
-        });
     }
 }

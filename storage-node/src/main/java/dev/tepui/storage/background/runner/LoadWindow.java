@@ -25,8 +25,18 @@ public final class LoadWindow {
 
     private final Lock lock = new ReentrantLock();
     private final Condition released = lock.newCondition();
+    private final int maxBytes;
     private volatile int windowBytes = MIN_BYTES;
     private int inFlightBytes;
+
+    /** Creates the window of a load that writes item by item. */
+    public LoadWindow() {
+        this(MAX_BYTES);
+    }
+
+    public LoadWindow(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     /** The size from which a batch should be sent. */
     public int batchBytes() {
@@ -53,7 +63,7 @@ public final class LoadWindow {
             inFlightBytes -= bytes;
             int change = Math.min(bytes, windowBytes) / 2;
             windowBytes = Math.clamp(
-                    windowBytes + (latencyMillis <= TARGET_LATENCY_MILLIS ? change : -change), MIN_BYTES, MAX_BYTES);
+                    windowBytes + (latencyMillis <= TARGET_LATENCY_MILLIS ? change : -change), MIN_BYTES, maxBytes);
             released.signalAll();
         } finally {
             lock.unlock();

@@ -84,7 +84,7 @@ public final class BackupFeature {
                                 archiving.rpo(),
                                 pool.tables().current())));
         admin.tableStates().add(TableBackups.section(pool.router(), backups::unavailableReason));
-        admin.tableStates().add(RestoreStates.section(core.region()));
+        admin.tableStates().add(RestoreStates.section(core.pool().groups(), core.region()));
         core.metrics()
                 .registry()
                 .register(new RecoveryMetrics(new RecoveryMetrics.Sources(

@@ -2,18 +2,18 @@ package dev.tepui.storage.feature.backup;
 
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
-import dev.tepui.storage.background.job.NewTableTarget;
+import dev.tepui.storage.background.load.TableLoader;
 import dev.tepui.storage.background.runner.BackgroundRunner;
-import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.feature.backup.file.ArchiveCursor;
 import dev.tepui.storage.feature.backup.file.ArchiveReader;
 import dev.tepui.storage.feature.backup.file.ArchivedItem;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
-import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.encoding.KeyCodec;
+import dev.tepui.storage.model.pool.GroupLayout;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStoreException;
@@ -50,19 +50,23 @@ public final class RestoreJob implements JobWork {
                 .findFirst()
                 .orElseThrow(() -> new JobFailedException("TableNotFound", "The table has been deleted.", null));
         KeyCodec keys = KeyCodec.of(table);
-        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(groups, runner, table);
+        boolean keepsHashes = restore.hashSeed() == table.hashSeed();
+        GroupLayout source = restore.archive().layout();
         long items = 0;
         long bytes = 0;
         ArchiveReader reader = new ArchiveReader(store(), scratch);
-        try (ArchiveCursor<ArchivedItem> reading = reader.items(restore.archive(), part, restore.atMillis())) {
+        try (TableLoader loader = keepsHashes && catalogue.get().supports(PoolFeature.SORTED_LOADS)
+                        ? TableLoader.ofSorted(groups, runner, table, source.firstHash(part), source.lastHash(part))
+                        : TableLoader.ofSome(groups, runner, table);
+                ArchiveCursor<ArchivedItem> reading = reader.items(restore.archive(), part, restore.atMillis())) {
             for (ArchivedItem item = reading.next(); item != null; item = reading.next()) {
-                loader.add(NewTableTarget.item(
-                        keys.place(KeyCodec.Key.at(item.position()).bytes()), item.item()));
+                KeyCodec.Key key = KeyCodec.Key.at(item.position());
+                loader.add(keepsHashes ? key : keys.place(key.bytes()), item.item());
                 items++;
                 bytes += ItemCodec.sizeBytes(item.item().array());
             }
+            loader.finish();
         }
-        loader.drain();
         return new Job.Counts(items, items, bytes, 0);
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.feature.backup;
 import dev.tepui.admin.InPlaceRestoreState;
 import dev.tepui.admin.TableState;
 import dev.tepui.storage.admin.TableStates;
+import dev.tepui.storage.background.load.LoadProgress;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
@@ -10,37 +11,58 @@ import dev.tepui.storage.model.identity.ResourceArns;
 import dev.tepui.storage.model.table.Generation;
 import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Builds the state of a table's restores for the admin API.
  *
  * @param catalogue at least as new as the table
  */
-public record RestoreStates(Catalogue catalogue, Table table) {
-    /** A higher value would suggest completion. */
-    private static final int PERCENT_MAX = 99;
+public record RestoreStates(Groups groups, Catalogue catalogue, Table table, long nowMillis) {
 
-    public static TableStates.Section section(String region) {
+    public static TableStates.Section section(Groups groups, String region) {
         return (states, table, catalogue, now) -> {
-            RestoreStates restores = new RestoreStates(catalogue, table);
-            states.restore = restores.loading();
-            states.restoreInPlace = restores.inPlace(ResourceArns.ofTable(region, table.name()));
-            return CompletableFuture.completedFuture(null);
+            RestoreStates restores = new RestoreStates(groups, catalogue, table, now.orElse(0));
+            return restores.loading(table).thenAcceptBoth(restores.staged(), (loading, staged) -> {
+                states.restore = loading;
+                states.restoreInPlace = new InPlaceRestoreState(
+                        staged,
+                        table.generation().restore() == null
+                                ? null
+                                : restores.last(ResourceArns.ofTable(region, table.name())));
+            });
         };
     }
 
-    /** The job that is loading the table or has failed to; null if there is none. */
-    TableState.Restore loading() {
-        Job job = table.status() == Table.Status.ACTIVE ? null : catalogue.loadingJob(table);
-        return job == null ? null : describe(job);
+    /** The job that is loading a table and its indexes, or has failed to; null if there is none. */
+    private CompletionStage<TableState.Restore> loading(Table target) {
+        Job job = target.status() == Table.Status.ACTIVE ? null : catalogue.loadingJob(target);
+        return job == null
+                ? CompletableFuture.completedFuture(null)
+                : LoadProgress.ofTable(groups, catalogue, target, job)
+                        .thenCombine(
+                                TableStates.statistics(groups, target.number()),
+                                (progress, loaded) -> describe(
+                                        job, progress.percent(), progress.estimate(loaded.itemCount(), nowMillis)));
     }
 
-    InPlaceRestoreState inPlace(String tableArn) {
+    private CompletionStage<InPlaceRestoreState.Staged> staged() {
         Table staged = catalogue.stagedFor(table);
-        return new InPlaceRestoreState(
-                staged == null ? null : describe(staged), table.generation().restore() == null ? null : last(tableArn));
+        if (staged == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        boolean isIndexing = !staged.consumers().indexes().areActive();
+        boolean isFilling =
+                staged.status() == Table.Status.LOADING || staged.status() == Table.Status.CREATING && isIndexing;
+        return loading(staged)
+                .thenApply(loading -> new InPlaceRestoreState.Staged(
+                        staged.generation().restore().requestedFor(),
+                        isFilling ? loading : null,
+                        isIndexing,
+                        List.copyOf(Generations.unfilledRegions(staged))));
     }
 
     private InPlaceRestoreState.Last last(String tableArn) {
@@ -58,20 +80,11 @@ public record RestoreStates(Catalogue catalogue, Table table) {
                 generation.switchedAtMillis() / 1e3);
     }
 
-    private InPlaceRestoreState.Staged describe(Table staged) {
-        Job job = catalogue.loadingJob(staged);
-        return new InPlaceRestoreState.Staged(
-                staged.generation().restore().requestedFor(),
-                job != null && job.status() == Job.Status.RUNNING ? describe(job) : null,
-                !staged.consumers().indexes().areActive(),
-                List.copyOf(Generations.unfilledRegions(staged)));
-    }
-
-    private static TableState.Restore describe(Job job) {
-        int percent = (int) Math.min(PERCENT_MAX, 100L * job.done().size() / Math.max(1, job.parts()));
+    private static TableState.Restore describe(Job job, int percent, TableState.Estimate estimateOrNull) {
         String failure = job.failure() == null ? null : job.failure().message();
+        TableState.Estimate estimate = failure == null ? estimateOrNull : null;
         if (!(job.work() instanceof Job.Restore restore)) {
-            return new TableState.Restore(null, null, null, percent, failure);
+            return new TableState.Restore(null, null, null, percent, failure, estimate);
         }
         String source = restore.sourceTableArn();
         return new TableState.Restore(
@@ -79,6 +92,7 @@ public record RestoreStates(Catalogue catalogue, Table table) {
                 restore.backup() == null ? null : source + "/backup/" + restore.backup(),
                 restore.atMillis() / 1e3,
                 percent,
-                failure);
+                failure,
+                estimate);
     }
 }

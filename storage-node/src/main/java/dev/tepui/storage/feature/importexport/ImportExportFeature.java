@@ -37,7 +37,13 @@ public final class ImportExportFeature {
                 core.provisioning(),
                 core.region(),
                 new BulkPutAuthorizer(core.api().server().access(), operations.model()));
-        jobs.works(pool, core.runner(), core.objectStores(), scratch).forEach(core.work()::addJob);
+        jobs.works(
+                        pool,
+                        core.runner(),
+                        core.objectStores(),
+                        scratch,
+                        core.work().scratch())
+                .forEach(core.work()::addJob);
         long collectionMaxBytes = operations.environment().collectionMaxBytes();
         core.work().addJob(BulkPut.class, jobs.bulkPuts(pool, core.runner(), core.objectStores(), collectionMaxBytes));
     }

@@ -74,6 +74,8 @@ final class CatalogueDispatcher {
             case Command.DeclareTable declare -> catalogue.declare(declare, before, writes);
             case Command.ChangeTable change -> catalogue.change(change, before, writes);
             case Command.SettleConsumers settle -> catalogue.settleConsumers(settle, before, writes);
+            case Command.LoadIndexes load -> catalogue.loadIndexes(load, before, writes);
+            case Command.FinishIndexLoad finish -> catalogue.finishIndexLoad(finish, before, writes);
             case Command.FinishIndex finish -> catalogue.finishIndex(finish, before, writes);
             case Command.ForgetStreams forget -> catalogue.forgetStreams(forget, before, writes);
             case Command.SettleTimeToLive settle -> catalogue.settleTimeToLive(settle, before, writes);

@@ -62,6 +62,7 @@ public final class GroupStateMachine implements StateMachine {
     private final LargeItemPermits permits;
     private final LogPrefetch prefetch;
     private final SplitPreparation splitPreparation;
+    private final RunIngestion ingestion;
     private final GroupVectors vectors;
     private final PublishedCatalogue catalogue;
     private final ComparedReplica comparison;
@@ -127,6 +128,7 @@ public final class GroupStateMachine implements StateMachine {
         this.store = store;
         prefetch = new LogPrefetch(shard.group(), store, prefetcher, permits);
         splitPreparation = new SplitPreparation(store, shard.group());
+        ingestion = new RunIngestion(store);
         vectors = new GroupVectors(memory, store, new Contents());
         rules = rules(HashOwnership.of(store, shard));
         cached = new CachedState(store, shard.group(), prefetch.items());
@@ -175,6 +177,7 @@ public final class GroupStateMachine implements StateMachine {
                 Request request = CommandCodec.decodeRequest(use.admit(entry.command()));
                 writtenHashes.record(request.command());
                 journal.record(request.command(), entry.index());
+                ingestion.record(request.command());
                 Position position = new Position(entry.index(), entry.term());
                 if (Transition.scansAll(request.command())) {
                     overlay.add(rules.transition().pruneHistory(last.index(), entry.index()));
@@ -193,7 +196,7 @@ public final class GroupStateMachine implements StateMachine {
                 } else {
                     PointView before = new PermittedView(overlay, use, itemSizes);
                     Transition.Applied result = rules.transition().apply(request, last.index(), entry.index(), before);
-                    overlay.add(result.writes());
+                    overlay.add(ingestion.ingest(request.command(), result.writes()));
                     replies.add(CommandCodec.encode(result.reply()));
                 }
                 last = position;
@@ -471,6 +474,11 @@ public final class GroupStateMachine implements StateMachine {
     /** Returns a sample of the most recently written hashes since this process started. */
     public List<Integer> writtenHashes() {
         return writtenHashes.sample();
+    }
+
+    /** Counts the item writes of clients that this object has applied. Thread-safe. */
+    public long clientWrites() {
+        return writtenHashes.clientWrites();
     }
 
     /** The pool's tables as of the last applied change; empty on data groups. */

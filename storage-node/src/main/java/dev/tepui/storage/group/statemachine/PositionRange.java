@@ -65,7 +65,7 @@ record PositionRange(int from, int to, KeyCodec.Range positions) {
             // After the split, these positions may be written without this group's knowledge.
             case Command.SplitGroup(var child, var firstHash, var voters) ->
                 List.of(new PositionRange(0, Integer.MAX_VALUE, KeyCodec.hashes(firstHash, 0xFFFF)));
-            case Command.DeleteExpired(var table, var now, var positions, var indexes) -> {
+            case Command.DeleteExpired(var table, var now, var positions, var indexes, var maxBytes) -> {
                 List<PositionRange> places = new ArrayList<>();
                 positions.forEach(position -> {
                     places.add(at(table, position));
@@ -107,6 +107,13 @@ record PositionRange(int from, int to, KeyCodec.Range positions) {
                 int last = indexes == null ? table : indexes.indexes().getLast().number();
                 yield List.of(new PositionRange(table, last, ALL));
             }
+            case Command.LoadRun run ->
+                List.of(new PositionRange(
+                        run.number(),
+                        run.indexes() == null
+                                ? run.number()
+                                : run.indexes().indexes().getLast().number(),
+                        ALL));
             default -> List.of();
         };
     }

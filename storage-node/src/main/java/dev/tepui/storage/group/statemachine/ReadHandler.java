@@ -6,6 +6,7 @@ import dev.tepui.storage.group.statemachine.item.ChangeTransition;
 import dev.tepui.storage.group.statemachine.item.ExpiryTransition;
 import dev.tepui.storage.group.statemachine.item.ItemLocks;
 import dev.tepui.storage.group.statemachine.item.ItemTransition;
+import dev.tepui.storage.group.statemachine.item.LoadTransition;
 import dev.tepui.storage.group.statemachine.item.MigratedItemsTransition;
 import dev.tepui.storage.group.statemachine.item.VersionReads;
 import dev.tepui.storage.group.statemachine.state.HashOwnership;
@@ -42,6 +43,9 @@ import java.util.function.Supplier;
 
 /** Serves one group's reads from a view of its state. Pure and thread-safe; blocks if the view does. */
 final class ReadHandler {
+    /** Bounds the log entry that deletes the items. */
+    private static final int EXPIRED_MAX_BYTES = 256 << 10;
+
     private final HashOwnership ownership;
     private final Shard shard;
     private final KeyCodec.Range hashes;
@@ -122,6 +126,8 @@ final class ReadHandler {
                 isDropped(table, view)
                         ? new ReadReply.NoSuchTable()
                         : new ReadReply.ArchivesAre(changeLog.archives().of(view::get, table));
+            case Read.GetLoaded(var number) ->
+                new ReadReply.LoadedAre(LoadTransition.loaded(view::get, shard.group(), number));
             case Read.GetTransactions(var most) -> TransactionTransition.transactions(shard.group(), view, most);
             case Read.GetRange range -> isOpen(range.table(), view) ? page(range, view) : new ReadReply.NoSuchTable();
             case Read.CopyRange(var range) ->
@@ -212,13 +218,16 @@ final class ReadHandler {
         List<Bytes> positions = new ArrayList<>();
         long from = Math.max(wanted.fromSeconds(), Expiry.oldest(wanted.nowSeconds()));
         long oldest = 0;
+        long bytes = 0;
         try (Cursor cursor = view.scan(
                 Family.EXPIRY,
                 StoreLayout.expiriesFrom(shard.group(), wanted.table(), from),
                 StoreLayout.expiriesFrom(shard.group(), wanted.table(), Math.max(from, wanted.nowSeconds() + 1)),
                 true)) {
-            while ((positions.size() < wanted.maxItems() || oldest == 0) && cursor.next()) {
+            while ((positions.size() < wanted.maxItems() && bytes < EXPIRED_MAX_BYTES || oldest == 0)
+                    && cursor.next()) {
                 byte[] key = cursor.key();
+                bytes += key.length;
                 oldest = oldest == 0 ? StoreLayout.expirySecond(key) : oldest;
                 if (positions.size() < wanted.maxItems()) {
                     positions.add(new Bytes(Arrays.copyOfRange(key, StoreLayout.EXPIRY_BYTES, key.length)));

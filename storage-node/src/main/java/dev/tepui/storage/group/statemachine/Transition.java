@@ -45,11 +45,12 @@ final class Transition {
     record Applied(WriteBatch writes, Reply reply) {}
 
     /**
-     * Returns whether a command reads more than single keys, so that earlier entries must be written to the store
-     * first.
+     * Returns whether a command reads more than single keys or bypasses the batch, so that earlier entries must be
+     * written to the store first.
      */
     static boolean scansAll(Command command) {
         return command instanceof Command.OfParent
+                || command instanceof Command.LoadRun
                 || command instanceof Command.HoldSnapshot
                 || command instanceof Command.BeginSplit
                 || command instanceof Command.BeginBulkPut

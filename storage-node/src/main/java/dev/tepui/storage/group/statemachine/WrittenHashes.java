@@ -5,6 +5,7 @@ import dev.tepui.storage.model.command.Command;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
@@ -21,12 +22,31 @@ final class WrittenHashes {
     private final AtomicIntegerArray last = new AtomicIntegerArray(none());
     private int commands;
     private int hashes;
+    private final AtomicLong clientWrites = new AtomicLong();
 
     /** Records an applied command. */
     void record(Command command) {
+        clientWrites.lazySet(clientWrites.get() + clientWritesOf(command));
         if (++commands % STRIDE == 0) {
             RequiredHashes.of(command).forEach(hash -> last.set(hashes++ & SIZE - 1, hash));
         }
+    }
+
+    /** Other regions write on behalf of clients. */
+    private static int clientWritesOf(Command command) {
+        return switch (command) {
+            case Command.OfItem _ -> 1;
+            case Command.WriteItems batch -> batch.writes().size();
+            case Command.PrepareTransaction prepare -> prepare.actions().size();
+            case Command.CommitTransaction commit -> commit.actions().size();
+            case Command.ReplicateItems replicate -> replicate.items().size();
+            default -> 0;
+        };
+    }
+
+    /** The number of items that clients have written. */
+    long clientWrites() {
+        return clientWrites.get();
     }
 
     /** Returns the most recently sampled hashes, in no particular order. */

@@ -22,6 +22,17 @@ public interface Store extends ReadView, AutoCloseable {
     /** Applies a batch atomically; readers see all of it or nothing. Not yet durable. */
     void write(WriteBatch batch);
 
+    /** Whether this many bytes of sorted items are cheaper to {@link #ingest} than to {@link #write}. */
+    boolean isWorthIngesting(long bytes);
+
+    /**
+     * Adds items as one file, which no flush or compaction has to rewrite. They are durable on return, even if earlier
+     * batches are not.
+     *
+     * @param items only puts into {@link Family#ITEMS}, with ascending keys
+     */
+    void ingest(WriteBatch items);
+
     /** Makes every write that has returned durable. Concurrent calls share the work. */
     void flush();
 

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.IndexCodec;
+import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.List;
 
@@ -51,6 +52,12 @@ public final class ArchiveCommandCodec {
                 }
                 IndexCodec.putIndexes(out, indexes);
             }
+            case Command.LoadRun(var table, var number, var range, var items, var indexes, var sortedPercent) -> {
+                CommandKind.LOAD_RUN.put(out).putInt(table).putInt(number);
+                out.putBytes(range.from().array()).putBytes(range.to().array()).putBytes(items.array());
+                IndexCodec.putIndexes(out, indexes);
+                out.putByte(sortedPercent);
+            }
         }
     }
 
@@ -70,6 +77,14 @@ public final class ArchiveCommandCodec {
                         in.getList(source -> new Command.LoadedItem(
                                 source.getShort(), new Bytes(source.getBytes()), new Bytes(source.getBytes()))),
                         IndexCodec.getIndexes(in));
+            case LOAD_RUN ->
+                new Command.LoadRun(
+                        in.getInt(),
+                        in.getInt(),
+                        new KeyCodec.Range(new Bytes(in.getBytes()), new Bytes(in.getBytes())),
+                        new Bytes(in.getBytes()),
+                        IndexCodec.getIndexes(in),
+                        in.getByte());
             default -> throw kind.unexpected("command");
         };
     }

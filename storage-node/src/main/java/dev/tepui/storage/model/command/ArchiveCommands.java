@@ -3,7 +3,10 @@ package dev.tepui.storage.model.command;
 import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.load.LoadedRanges;
+import dev.tepui.storage.model.load.SortedItem;
 import dev.tepui.storage.model.table.LocalIndexes;
 import java.util.List;
 
@@ -51,6 +54,20 @@ public sealed interface ArchiveCommands permits Command {
      * @param indexes the table's local secondary indexes, or null if it has none
      */
     record LoadItems(int table, List<LoadedItem> items, LocalIndexes indexes) implements OfArchiving {}
+
+    /**
+     * Stores all initial items in a range of a table or global index, without reading the store. Positions that an
+     * earlier run has loaded are skipped, so runs may repeat and overlap. Rejected if the group may have items from
+     * another source. From pool version 16.
+     *
+     * @param number the number of the table itself, or of its index
+     * @param range empty if the run only reports progress
+     * @param items the packed {@link SortedItem}s, in ascending order
+     * @param indexes the table's local secondary indexes; null if it has none, or if an index is loaded
+     * @param sortedPercent see {@link LoadedRanges}
+     */
+    record LoadRun(int table, int number, KeyCodec.Range range, Bytes items, LocalIndexes indexes, int sortedPercent)
+            implements OfArchiving {}
 
     /** An item in the value encoding, with its hash and key. */
     record LoadedItem(int hash, Bytes key, Bytes item) {}

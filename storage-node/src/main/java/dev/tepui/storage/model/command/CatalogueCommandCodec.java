@@ -35,6 +35,10 @@ final class CatalogueCommandCodec {
                 CommandKind.FINISH_INDEX.put(out).putInt(table).putInt(index);
             case Command.SettleConsumers(var table, var version) ->
                 CommandKind.SETTLE_CONSUMERS.put(out).putInt(table).putVarint(version);
+            case Command.LoadIndexes(var table, var version) ->
+                CommandKind.LOAD_INDEXES.put(out).putInt(table).putVarint(version);
+            case Command.FinishIndexLoad(var table, var index) ->
+                CommandKind.FINISH_INDEX_LOAD.put(out).putInt(table).putInt(index);
             case Command.ForgetStreams(var table, var labels) ->
                 CommandKind.FORGET_STREAMS.put(out).putInt(table).putStrings(labels);
             case Command.SettleTimeToLive(var table, var version) ->
@@ -58,6 +62,8 @@ final class CatalogueCommandCodec {
             case LOOK_AT_TABLE -> new Command.DescribeTable(in.getString());
             case CHANGE_TABLE -> new Command.ChangeTable(in.getString(), TableCodec.getChange(in), in.getLong());
             case SETTLE_CONSUMERS -> new Command.SettleConsumers(in.getInt(), in.getVarint());
+            case LOAD_INDEXES -> new Command.LoadIndexes(in.getInt(), in.getVarint());
+            case FINISH_INDEX_LOAD -> new Command.FinishIndexLoad(in.getInt(), in.getInt());
             case FORGET_STREAMS -> new Command.ForgetStreams(in.getInt(), in.getList(BinaryReader::getString));
             case FINISH_INDEX -> new Command.FinishIndex(in.getInt(), in.getInt());
             case SETTLE_TIME_TO_LIVE -> new Command.SettleTimeToLive(in.getInt(), in.getVarint());

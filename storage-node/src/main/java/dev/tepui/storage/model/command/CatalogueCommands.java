@@ -52,6 +52,12 @@ public sealed interface CatalogueCommands permits Command {
     /** Catalogue: records that all groups have applied this version of a table's {@code Consumers}. */
     record SettleConsumers(int table, long version) implements OfCatalogue {}
 
+    /** Like {@link SettleConsumers}, but new global indexes get their entries in sorted runs. From pool version 16. */
+    record LoadIndexes(int table, long version) implements OfCatalogue {}
+
+    /** Ends the sorted runs of an index, so that it receives the table's changes. From pool version 16. */
+    record FinishIndexLoad(int table, int index) implements OfCatalogue {}
+
     /** Catalogue: records that a global secondary index is completely built, or completely deleted. */
     record FinishIndex(int table, int index) implements OfCatalogue {}
 

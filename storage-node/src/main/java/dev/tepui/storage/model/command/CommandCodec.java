@@ -115,7 +115,7 @@ public final class CommandCodec {
                     SET_TABLE_ACCESS,
                     DROP_ITEMS -> DeletionCommandCodec.get(kind, in);
             case BEGIN_SPLIT, PREPARE_SPLIT, SPLIT_GROUP, FINISH_SPLIT, OF_ALL_GROUPS -> SplitCodec.get(kind, in);
-            case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, NOTE_GAPS, NOTE_GAPS_UP_TO, SKIP_BACKLOG ->
+            case MARK_TIME, NOTE_ARCHIVED, LOAD_ITEMS, LOAD_RUN, NOTE_GAPS, NOTE_GAPS_UP_TO, SKIP_BACKLOG ->
                 ArchiveCommandCodec.get(kind, in);
             case FINISH_BACKUP_WITH_ENDS,
                     NOTE_CRASH,
@@ -153,12 +153,14 @@ public final class CommandCodec {
                     CHANGE_INDEX,
                     DROP_TABLE,
                     CAPTURE_GLOBAL_TABLE -> ChangeLogCommandCodec.get(kind, in);
-            case SET_TIME_TO_LIVE, INDEX_EXPIRIES, DELETE_EXPIRED, INDEX_EXPIRIES_AFTER ->
+            case SET_TIME_TO_LIVE, INDEX_EXPIRIES, DELETE_EXPIRED, DELETE_EXPIRED_UP_TO, INDEX_EXPIRIES_AFTER ->
                 ExpiryCommandCodec.get(kind, in);
             case DECLARE_TABLE,
                     DECLARE_SCALED_TABLE,
                     CHANGE_TABLE,
                     SETTLE_CONSUMERS,
+                    LOAD_INDEXES,
+                    FINISH_INDEX_LOAD,
                     FINISH_INDEX,
                     SETTLE_TIME_TO_LIVE,
                     FORGET_STREAMS,
@@ -245,6 +247,7 @@ public final class CommandCodec {
             case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> payloadBytes(actions);
             case Command.ReplicateItems replicate -> RegionsCodec.payloadBytes(replicate);
             case Command.MigrateItems migrate -> MigrationCommandCodec.payloadBytes(migrate);
+            case Command.LoadRun run -> run.items().array().length + (16 << 10);
             default -> 128;
         };
     }

@@ -135,7 +135,12 @@ enum CommandKind {
     SKIP_BACKLOG(190),
     NOTE_GAPS_UP_TO(191),
     FIX_BACKUP_TIME(192),
-    FAIL_BACKUP(193);
+    FAIL_BACKUP(193),
+    LOAD_RUN(200),
+    LOAD_INDEXES(201),
+    FINISH_INDEX_LOAD(202),
+    /** The fields of {@link #DELETE_EXPIRED}, then the maximum size of the items as a varint. */
+    DELETE_EXPIRED_UP_TO(203);
 
     private static final CodeTable<CommandKind> CODES = CodeTable.of(CommandKind.class, kind -> kind.code);
 

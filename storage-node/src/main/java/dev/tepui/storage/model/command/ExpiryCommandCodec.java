@@ -18,10 +18,14 @@ final class ExpiryCommandCodec {
                         .putVarint(version)
                         .putOptionalString(attribute);
             case Command.IndexExpiries index -> putExpiries(out, index);
-            case Command.DeleteExpired(var table, var nowSeconds, var positions, var indexes) -> {
-                CommandCodec.putAll(
-                        CommandKind.DELETE_EXPIRED.put(out).putInt(table).putVarint(nowSeconds), positions);
+            case Command.DeleteExpired(var table, var nowSeconds, var positions, var indexes, var maxBytes) -> {
+                boolean isLimited = maxBytes != Command.DeleteExpired.UNLIMITED;
+                CommandKind kind = isLimited ? CommandKind.DELETE_EXPIRED_UP_TO : CommandKind.DELETE_EXPIRED;
+                CommandCodec.putAll(kind.put(out).putInt(table).putVarint(nowSeconds), positions);
                 IndexCodec.putIndexes(out, indexes);
+                if (isLimited) {
+                    out.putVarint(maxBytes);
+                }
             }
         }
     }
@@ -31,9 +35,15 @@ final class ExpiryCommandCodec {
             case SET_TIME_TO_LIVE -> new Command.SetTimeToLive(in.getInt(), in.getVarint(), in.getOptionalString());
             case INDEX_EXPIRIES -> getExpiries(in, null);
             case INDEX_EXPIRIES_AFTER -> getExpiries(in, new Bytes(in.getBytes()));
-            case DELETE_EXPIRED ->
+            case DELETE_EXPIRED, DELETE_EXPIRED_UP_TO ->
                 new Command.DeleteExpired(
-                        in.getInt(), in.getVarint(), CommandCodec.getAll(in), IndexCodec.getIndexes(in));
+                        in.getInt(),
+                        in.getVarint(),
+                        CommandCodec.getAll(in),
+                        IndexCodec.getIndexes(in),
+                        kind == CommandKind.DELETE_EXPIRED
+                                ? Command.DeleteExpired.UNLIMITED
+                                : CommandCodec.getCount(in));
             default -> throw kind.unexpected("command");
         };
     }

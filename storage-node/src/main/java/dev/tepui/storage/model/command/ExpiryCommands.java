@@ -37,6 +37,16 @@ public sealed interface ExpiryCommands permits Command {
      * @param nowSeconds the current time, epoch seconds; an item whose TTL was extended since the scan is kept
      * @param positions the hash and key of each item
      * @param indexes the table's local secondary indexes, or null if it has none
+     * @param maxBytes the remaining items are kept once the deleted ones have reached this size
      */
-    record DeleteExpired(int table, long nowSeconds, List<Bytes> positions, LocalIndexes indexes) implements OfExpiry {}
+    record DeleteExpired(int table, long nowSeconds, List<Bytes> positions, LocalIndexes indexes, int maxBytes)
+            implements OfExpiry {
+
+        /** The only size before pool version 16. */
+        public static final int UNLIMITED = Integer.MAX_VALUE;
+
+        public DeleteExpired(int table, long nowSeconds, List<Bytes> positions, LocalIndexes indexes) {
+            this(table, nowSeconds, positions, indexes, UNLIMITED);
+        }
+    }
 }

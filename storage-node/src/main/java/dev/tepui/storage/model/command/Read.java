@@ -152,6 +152,9 @@ public sealed interface Read {
     record SearchVectors(IndexSchema schema, Bytes from, Bytes to, Bytes vector, int topK, Condition condition)
             implements Read {}
 
+    /** Reads what sorted runs have loaded into a table or index. From pool version 16. */
+    record GetLoaded(int number) implements Read {}
+
     /** Reads a table's archiving progress. */
     record GetArchives(int table) implements Read {}
 

@@ -7,6 +7,7 @@ import dev.tepui.storage.model.encoding.ChangeCodec;
 import dev.tepui.storage.model.encoding.ExpiryCodec;
 import dev.tepui.storage.model.encoding.MigrationCodec;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.load.LoadedRanges;
 
 /**
  * The binary format of the reads and replies that nodes exchange. Decoding is as strict as in {@link CommandCodec}.
@@ -62,6 +63,7 @@ public final class ReadCodec {
                         .putVarint(fromSeconds)
                         .putVarint(nowSeconds)
                         .putVarint(maxItems);
+            case Read.GetLoaded(var number) -> ReadKind.GET_LOADED.put(out).putInt(number);
             case Read.GetTime(var preparedMax) -> ReadKind.GET_TIME.put(out).putVarint(preparedMax);
             case Read.GetArchives(var table) -> ReadKind.GET_ARCHIVES.put(out).putInt(table);
             case Read.GetVersions(var table, var places, var maxBytes) -> {
@@ -111,6 +113,7 @@ public final class ReadCodec {
             case GET_CAPTURES -> new Read.GetCaptures(in.getInt());
             case GET_EXPIRED ->
                 new Read.GetExpired(in.getInt(), in.getVarint(), in.getVarint(), CommandCodec.getCount(in));
+            case GET_LOADED -> new Read.GetLoaded(in.getInt());
             case GET_TIME -> new Read.GetTime(CommandCodec.getCount(in));
             case GET_ARCHIVES -> new Read.GetArchives(in.getInt());
             case GET_VERSIONS -> new Read.GetVersions(in.getInt(), CommandCodec.getAll(in), CommandCodec.getCount(in));
@@ -198,6 +201,7 @@ public final class ReadCodec {
                         : ReadReplyKind.TRANSACTIONS_ARE;
                 TransactionCodec.putTransactions(kind.put(out), transactions);
             }
+            case ReadReply.LoadedAre(var loaded) -> loaded.put(ReadReplyKind.LOADED_ARE.put(out));
             case ReadReply.TimeIs time -> ArchiveCommandCodec.put(ReadReplyKind.TIME_IS.put(out), time);
             case ReadReply.ArchivesAre archives ->
                 ArchiveCommandCodec.put(ReadReplyKind.ARCHIVES_ARE.put(out), archives);
@@ -239,6 +243,7 @@ public final class ReadCodec {
             case TOKEN_TRIED -> new ReadReply.TokenTried(in.getList(BinaryReader::getInt));
             case TRIED -> new ReadReply.Tried(CommandCodec.decodeReply(in.getBytes()));
             case TOKEN_IS -> new ReadReply.TokenIs(in.getBoolean() ? TransactionCodec.getUsedToken(in) : null);
+            case LOADED_ARE -> new ReadReply.LoadedAre(LoadedRanges.get(in));
             case TIME_IS -> ArchiveCommandCodec.getTime(in);
             case ARCHIVES_ARE -> ArchiveCommandCodec.getArchives(in);
             case VERSIONS_ARE -> RegionsCodec.getVersions(in);

@@ -34,7 +34,8 @@ enum ReadKind {
     GET_MIGRATION_CHECKPOINT(130),
     GET_MIGRATION_STATE(131),
     GET_MARKED_ITEMS(132),
-    GET_CHARGED_BYTES(150);
+    GET_CHARGED_BYTES(150),
+    GET_LOADED(200);
 
     private static final CodeTable<ReadKind> CODES = CodeTable.of(ReadKind.class, kind -> kind.code);
 

@@ -5,6 +5,7 @@ import dev.tepui.storage.model.changelog.Captures;
 import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.load.LoadedRanges;
 import dev.tepui.storage.model.migration.MigrationCheckpoint;
 import dev.tepui.storage.model.migration.MigrationGate;
 import dev.tepui.storage.model.pool.GroupLayout;
@@ -42,6 +43,9 @@ public sealed interface ReadReply {
             return changes.stream().mapToLong(Change::imageBytes).sum();
         }
     }
+
+    /** See {@link Read.GetLoaded}. */
+    record LoadedAre(LoadedRanges loaded) implements ReadReply {}
 
     /** The captures of a table as of the log entry {@code appliedIndex}. */
     record CapturesAre(Captures captures, long appliedIndex) implements ReadReply {}

@@ -38,7 +38,8 @@ enum ReadReplyKind {
     VECTORS_ARE(110),
     VECTORS_DO_NOT_FIT(111),
     MIGRATION_CHECKPOINT_IS(130),
-    MIGRATION_STATE_IS(131);
+    MIGRATION_STATE_IS(131),
+    LOADED_ARE(200);
 
     private static final CodeTable<ReadReplyKind> CODES = CodeTable.of(ReadReplyKind.class, kind -> kind.code);
 

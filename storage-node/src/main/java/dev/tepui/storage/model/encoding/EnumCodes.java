@@ -64,6 +64,7 @@ final class EnumCodes {
                 case ACTIVE -> 2;
                 case DELETING -> 3;
                 case DROPPING -> 4;
+                case LOADING -> 5;
             });
 
     static final CodeTable<VectorIndex.DistanceFunction> DISTANCE_FUNCTION =

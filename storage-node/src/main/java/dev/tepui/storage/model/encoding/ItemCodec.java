@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -73,8 +72,7 @@ public final class ItemCodec {
 
     /** The inverse of {@link #encode}. */
     public static Item decode(byte[] bytes) {
-        BinaryReader in = open(bytes);
-        in.getVarint();
+        BinaryReader in = openAttributes(bytes);
         Item item = new Item(new Decoder(in).entries(in.getLength(), 0));
         in.expectEnd();
         return item;
@@ -87,8 +85,7 @@ public final class ItemCodec {
 
     /** Streams the item's contents to a visitor without building the item. Set elements are visited in order. */
     public static void visit(byte[] bytes, ItemVisitor visitor) {
-        BinaryReader in = open(bytes);
-        in.getVarint();
+        BinaryReader in = openAttributes(bytes);
         new Walk(bytes, in, visitor).item();
         in.expectEnd();
     }
@@ -107,41 +104,34 @@ public final class ItemCodec {
      */
     public static AttributeValue attribute(byte[] bytes, String attribute) {
         byte[] wanted = attribute.getBytes(StandardCharsets.UTF_8);
-        BinaryReader in = open(bytes);
-        in.getVarint();
+        BinaryReader in = openAttributes(bytes);
         for (int left = in.getLength(); left > 0; left--) {
             int length = in.getLength();
             int start = in.skip(length);
             if (Arrays.equals(bytes, start, start + length, wanted, 0, wanted.length)) {
                 return getValue(in);
             }
-            skip(in, in.getByte(), 0);
+            skipValue(in);
         }
         return null;
     }
 
-    /** Returns the selected top-level attributes in their stored order. Skips the others without decoding them. */
-    public static Map<String, AttributeValue> attributes(byte[] bytes, Predicate<String> selected) {
-        BinaryReader in = open(bytes);
-        in.getVarint();
-        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
-        for (int left = in.getLength(); left > 0; left--) {
-            String name = in.getString();
-            if (selected.test(name)) {
-                attributes.put(name, getValue(in));
-            } else {
-                skip(in, in.getByte(), 0);
-            }
-        }
-        return attributes;
-    }
-
     /** Counts an item's values at all levels, including the elements of sets, without decoding them. */
     public static int valueCount(byte[] bytes) {
-        BinaryReader in = open(bytes);
-        in.getVarint();
+        BinaryReader in = openAttributes(bytes);
         // The attributes have the layout of a map, which is neither a level nor a value.
         return skip(in, M, -1) - 1;
+    }
+
+    /** Returns a reader that is positioned at the number of attributes. */
+    static BinaryReader openAttributes(byte[] bytes) {
+        BinaryReader in = open(bytes);
+        in.getVarint();
+        return in;
+    }
+
+    static void skipValue(BinaryReader in) {
+        skip(in, in.getByte(), 0);
     }
 
     /** Returns the number of skipped values. */

@@ -51,6 +51,7 @@ import java.util.UUID;
  *            | group 4 · 0 4                                   | version 01 · the group's time varint
  *            | group 4 · 0 4 · table 4                         | version 01 · number varint · archive, see
  *            |                                                 | ArchiveCommandCodec *
+ *            | group 4 · 0 4 · table or index 4 · 'l'          | see LoadedRanges
  * EXPIRY     | group 4 · table 4                               | state, see ExpiryCodec
  *            | group 4 · table 4 · second 8 · hash 2 · key     | empty: that item expires then
  * TRANSACTIONS: see TransactionLayout
@@ -95,6 +96,7 @@ public final class StoreLayout {
     private static final int SWEEPS = 's';
     private static final int PLACEMENT = 'p';
     private static final int QUOTAS = 'q';
+    private static final int LOADED = 'l';
     private static final int TAKEOVER = 'v';
     private static final int COMPARISON = 'w';
     private static final int ATTRIBUTE_LIST_BYTES = 'm';
@@ -265,6 +267,14 @@ public final class StoreLayout {
     /** CHANGES: the group's time. No table has the number 0. */
     public static byte[] groupTime(int group) {
         return new BinaryWriter(8).putInt(group).putInt(0).toByteArray();
+    }
+
+    /** CHANGES: the ranges of a table or index that sorted runs have loaded. */
+    public static byte[] loadedRanges(int group, int number) {
+        return new BinaryWriter(13)
+                .putRaw(archives(group, number))
+                .putByte(LOADED)
+                .toByteArray();
     }
 
     /** CHANGES: the archiving progress of a table. */

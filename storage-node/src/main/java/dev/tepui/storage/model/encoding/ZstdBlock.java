@@ -8,7 +8,14 @@ public final class ZstdBlock {
     private ZstdBlock() {}
 
     public static BinaryWriter put(BinaryWriter out, BinaryWriter content) {
-        return out.putVarint(content.size()).putRaw(Zstd.compress(content.toByteArray()));
+        return put(out, content, Zstd.defaultCompressionLevel());
+    }
+
+    /** A lower level is faster. */
+    public static BinaryWriter put(BinaryWriter out, BinaryWriter content, int level) {
+        byte[] frame = new byte[(int) Zstd.compressBound(content.size())];
+        long length = Zstd.compressByteArray(frame, 0, frame.length, content.buffer(), 0, content.size(), level);
+        return out.putVarint(content.size()).putRaw(frame, 0, (int) length);
     }
 
     /** Reads the rest of a value. Throws {@link EncodingException} if it is damaged or exceeds {@code maxBytes}. */

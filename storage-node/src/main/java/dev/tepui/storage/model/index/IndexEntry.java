@@ -1,6 +1,6 @@
 package dev.tepui.storage.model.index;
 
-import dev.tepui.storage.model.encoding.ItemCodec;
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -8,9 +8,9 @@ import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.table.IndexSchema;
 import dev.tepui.storage.model.table.TableDefinition.ProjectionType;
 import dev.tepui.storage.model.table.VectorKey;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -41,21 +41,19 @@ public record IndexEntry(KeyCodec.Key key, ItemVersion projected) {
     }
 
     /**
-     * Like {@link #of}, but decodes only the attributes that this index needs. The others can take fifty times their
-     * size as objects.
+     * Returns a function like {@link #of} for the stored items of a global index's table. It decodes only the
+     * attributes that the index needs. The others can take fifty times their size as objects.
      */
-    public static IndexEntry ofStored(IndexSchema schema, KeyCodec codec, byte[] item) {
-        Map<String, AttributeValue> needed =
-                storesItemsUnchanged(schema) ? keysOf(schema, item) : ItemCodec.attributes(item, schema::projects);
-        ItemVersion projected = project(schema, ItemVersion.of(item), needed);
-        return projected.exists() ? new IndexEntry(codec.encode(needed), projected) : null;
-    }
-
-    /** Searches for each key, which unlike a filter creates no string for each of the item's names. */
-    private static Map<String, AttributeValue> keysOf(IndexSchema schema, byte[] item) {
-        Map<String, AttributeValue> keys = new HashMap<>();
-        schema.entryKeyNames().forEach(key -> keys.computeIfAbsent(key, name -> ItemCodec.attribute(item, name)));
-        return keys;
+    public static Function<Bytes, IndexEntry> ofStored(IndexSchema schema) {
+        KeyCodec codec = KeyCodec.ofGlobalIndex(schema);
+        boolean needsAll = schema.projection().type() == ProjectionType.ALL && !storesItemsUnchanged(schema);
+        AttributeSelection selection = AttributeSelection.of(schema.namedAttributes());
+        return stored -> {
+            ItemVersion item = ItemVersion.of(stored.array());
+            Map<String, AttributeValue> needed = needsAll ? item.attributes() : selection.decode(stored.array());
+            ItemVersion projected = project(schema, item, needed);
+            return projected.exists() ? new IndexEntry(codec.encode(needed), projected) : null;
+        };
     }
 
     private static boolean storesItemsUnchanged(IndexSchema schema) {

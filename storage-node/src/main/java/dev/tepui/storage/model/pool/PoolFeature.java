@@ -14,7 +14,11 @@ public enum PoolFeature {
     /** A data key whose object is locked gets its new wrappings in further objects. */
     KEY_SUPPLEMENTS,
     /** A backup holds the state at its request, or fails. */
-    BACKUP_UNDO_LOGS;
+    BACKUP_UNDO_LOGS,
+    /** Restores, imports and new global indexes are loaded in sorted runs. */
+    SORTED_LOADS,
+    /** A log entry that deletes expired items is limited by their size, so it can list many. */
+    LARGE_SWEEPS;
 
     /** A literal, because a transition of an old log must keep its result when a later release adds a version. */
     private static final int SINCE = 16;

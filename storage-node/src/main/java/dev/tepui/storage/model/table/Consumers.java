@@ -53,9 +53,7 @@ public record Consumers(
      * from other regions.
      */
     public boolean areComplete() {
-        return areSettled()
-                && replicas.isFilled()
-                && indexes.all().stream().noneMatch(index -> index.status() == TableIndex.Status.BACKFILLING);
+        return areSettled() && replicas.isFilled() && indexes.all().stream().noneMatch(TableIndex::isBackfilling);
     }
 
     /** Returns the consumers for a table definition. New indexes are numbered from {@code nextNumber}. */

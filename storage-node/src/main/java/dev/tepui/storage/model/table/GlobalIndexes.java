@@ -92,6 +92,25 @@ public record GlobalIndexes(List<TableIndex> all) {
         return new GlobalIndexes(all.stream().map(TableIndex::settled).toList());
     }
 
+    /** Whether a new index could be loaded in sorted runs. */
+    public boolean haveLoadable() {
+        return all.stream().anyMatch(TableIndex::isLoadable);
+    }
+
+    GlobalIndexes loading() {
+        return new GlobalIndexes(all.stream()
+                .map(index -> index.isLoadable() ? index.with(TableIndex.Status.LOADING) : index)
+                .toList());
+    }
+
+    GlobalIndexes loaded(int number) {
+        return new GlobalIndexes(all.stream()
+                .map(index -> index.number() == number && index.isLoading()
+                        ? index.with(TableIndex.Status.BACKFILLING)
+                        : index)
+                .toList());
+    }
+
     /** Returns the indexes after one has been fully backfilled or fully dropped. */
     GlobalIndexes finished(int number) {
         return new GlobalIndexes(all.stream()
@@ -104,7 +123,7 @@ public record GlobalIndexes(List<TableIndex> all) {
         return switch (index.status()) {
             case BACKFILLING -> index.with(TableIndex.Status.ACTIVE);
             case DROPPING -> null;
-            case CREATING, ACTIVE, DELETING -> index;
+            case CREATING, LOADING, ACTIVE, DELETING -> index;
         };
     }
 }

@@ -124,7 +124,7 @@ record IndexChanges(TableChange change, Table table, TableDefinition after) {
 
     private ChangeRejection ofDeletion(TableIndex index) {
         // A backfilling index may be deleted. Until all groups know of its creation, no second change is propagated.
-        if (!index.isActive() && index.status() != TableIndex.Status.BACKFILLING) {
+        if (!index.isActive() && !index.isBackfilling()) {
             return busy(index);
         }
         boolean othersAreBusy =

@@ -134,12 +134,17 @@ public record IndexSchema(
                 || projection.nonKeyAttributes().contains(attribute);
     }
 
-    /** The names in the index key and the table key. */
-    public List<String> entryKeyNames() {
-        return Stream.of(partition, sort, tableKey)
+    /** The attributes that the index's keys, projection and vector search name. */
+    public Stream<String> namedAttributes() {
+        List<AttributeDefinition> filters = vector == null ? List.of() : vector.filters();
+        Stream<String> keys = Stream.of(partition, sort, tableKey, filters)
                 .flatMap(List::stream)
-                .map(AttributeDefinition::name)
-                .toList();
+                .map(AttributeDefinition::name);
+        return Stream.of(
+                        keys,
+                        projection.nonKeyAttributes().stream(),
+                        Stream.ofNullable(vector).map(VectorKey::attribute))
+                .flatMap(names -> names);
     }
 
     /** Whether an attribute is part of the index key or the table key. */

@@ -10,7 +10,10 @@ public record SweepSettings(int rate, boolean paused) {
     /** An upper bound for arithmetic, far above what a pool can achieve. */
     public static final int RATE_MAX = 1_000_000;
 
-    /** The default: twice the rate at which items may expire continuously. */
+    /** The default, which a pool stores when it reaches version 16. */
+    public static final SweepSettings UNLIMITED = new SweepSettings(RATE_MAX, false);
+
+    /** The settings of a catalogue that has stored none. Old logs depend on them. */
     public static final SweepSettings STANDARD = new SweepSettings(2_000, false);
 
     /** Checks the rate. */

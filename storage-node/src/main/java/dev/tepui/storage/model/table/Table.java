@@ -276,6 +276,19 @@ public record Table(
         return activatedWith(consumers.settled(version));
     }
 
+    /** Like {@link #withConsumersSettled}, but the new global indexes wait for sorted runs. */
+    public Table withIndexesLoading(long version) {
+        return version == consumers.version()
+                ? activatedWith(
+                        consumers.withIndexes(consumers.indexes().loading()).settled(version))
+                : this;
+    }
+
+    /** Returns a copy after the sorted runs of an index have ended. */
+    public Table withIndexLoaded(int index) {
+        return withConsumers(consumers.withIndexes(consumers.indexes().loaded(index)));
+    }
+
     /** Returns a copy after all groups have fully applied {@code version} of the time to live setting. */
     public Table withTimeToLiveSettled(long version) {
         return withTimeToLive(timeToLive.settled(version));

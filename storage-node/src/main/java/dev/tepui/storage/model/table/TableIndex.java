@@ -11,6 +11,8 @@ public record TableIndex(IndexDefinition definition, int number, Status status) 
     public enum Status {
         /** Not all groups capture changes for it yet. */
         CREATING,
+        /** Sorted runs load the entries of the existing items, while the changes wait. From pool version 16. */
+        LOADING,
         /** It follows new changes, but existing items may be missing. */
         BACKFILLING,
         /** It is complete. */
@@ -32,7 +34,26 @@ public record TableIndex(IndexDefinition definition, int number, Status status) 
 
     /** Whether groups must capture changes for it. */
     public boolean isWanted() {
-        return status == Status.CREATING || status == Status.BACKFILLING || status == Status.ACTIVE;
+        return status == Status.CREATING || isBackfilling() || isActive();
+    }
+
+    /** Whether it is getting the entries of the existing items. */
+    public boolean isBackfilling() {
+        return isLoading() || status == Status.BACKFILLING;
+    }
+
+    public boolean isLoading() {
+        return status == Status.LOADING;
+    }
+
+    /** Whether the table's changes are delivered to it. They must follow all sorted runs. */
+    public boolean receivesChanges() {
+        return status == Status.BACKFILLING || isActive();
+    }
+
+    /** Members hold the entries of a vector index in memory, which only ordinary writes update. */
+    boolean isLoadable() {
+        return status == Status.CREATING && !(definition instanceof VectorIndex);
     }
 
     public boolean isActive() {
@@ -56,7 +77,7 @@ public record TableIndex(IndexDefinition definition, int number, Status status) 
         return switch (status) {
             case CREATING -> with(Status.BACKFILLING);
             case DELETING -> with(Status.DROPPING);
-            case BACKFILLING, ACTIVE, DROPPING -> this;
+            case LOADING, BACKFILLING, ACTIVE, DROPPING -> this;
         };
     }
 }

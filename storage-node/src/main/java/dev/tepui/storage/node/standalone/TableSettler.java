@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class TableSettler {
     /** The periodic tasks for which a step may wait. */
-    private static final List<String> AWAITED_TASKS = List.of("ttl-indexing", "change-delivery");
+    private static final List<String> AWAITED_TASKS = List.of("ttl-indexing", "index-loading", "change-delivery");
 
     private static final Executor AFTER_PAUSE =
             CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
@@ -41,7 +41,7 @@ final class TableSettler {
                 pool.router(), pool.tables()::current, new FinalBackupStep(pool.router(), pool::poolId, pool.clock()));
         steps = List.of(
                 removal,
-                new ConsumerPropagationStep(pool.router()),
+                ConsumerPropagationStep.of(pool.router(), pool.tables()::current),
                 new TableDrainStep(
                         pool.tables()::current,
                         new GenerationSealStep(

@@ -1,5 +1,6 @@
 package dev.tepui.storage.wire.json;
 
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
@@ -55,11 +56,11 @@ public interface JsonOutput {
     /**
      * The projected attributes of an item, as an object.
      *
-     * @param encoded the whole item, for implementations that inspect it later
-     * @param attributes the whole item, decoded
+     * @param encoded the whole item
+     * @param attributes the attributes in which the projection's paths begin
      */
-    default JsonOutput item(Bytes encoded, Map<String, AttributeValue> attributes, Projection wanted) {
-        return item(wanted.applyTo(attributes));
+    default JsonOutput item(Bytes encoded, AttributeSelection attributes, Projection wanted) {
+        return item(wanted.applyTo(attributes.decode(encoded.array())));
     }
 
     /** A string member, left out when the value is null. */

@@ -402,7 +402,7 @@ public final class InMemoryPool implements Groups, Tables, Provisioning {
 
     private void settleConsumers(String name) {
         Table table = stored(name);
-        ConsumerPropagationStep settling = new ConsumerPropagationStep(new AtOnce());
+        ConsumerPropagationStep settling = new ConsumerPropagationStep(new AtOnce(), () -> false);
         boolean stopped = indexesStop == TableIndex.Status.CREATING
                 && table != null
                 && !table.consumers().indexes().areSettled();

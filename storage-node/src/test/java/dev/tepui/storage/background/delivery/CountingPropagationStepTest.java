@@ -45,8 +45,8 @@ class CountingPropagationStepTest {
     private final VirtualTime time = new VirtualTime();
     private final MachineGroups groups = new MachineGroups(2, index -> time.nowMillis());
     private final Dropped dropped = new Dropped(new HashMap<>());
-    private final CountingPropagationStep step =
-            new CountingPropagationStep(groups, dropped, FakePoolTime.of(time::nowMillis), time);
+    private final CountingPropagationStep step = new CountingPropagationStep(
+            new ConsumerPropagationStep(groups, () -> false), dropped, FakePoolTime.of(time::nowMillis), time);
     private int written;
 
     private record Dropped(Map<String, Integer> bySink) implements SinkObserver {

@@ -51,7 +51,7 @@ class ChangeLogTrimmerTest {
                 .start();
         new TableStepRunner(
                         List.<TableStep>of(
-                                new ConsumerPropagationStep(pool),
+                                new ConsumerPropagationStep(pool, () -> false),
                                 new StreamExpiryStep(pool, FakePoolTime.of(this::nowMillis), RETENTION_MILLIS)),
                         pool::current,
                         () -> true,

@@ -113,17 +113,22 @@ class ExpiryIndexerTest {
             put(table, id);
         }
         groups.split(0, 0xC000);
-        indexing.start();
-        time.pass(100);
+        Read firstPage =
+                new Read.GetRange(table.number(), new Bytes(new byte[0]), null, Read.Direction.FORWARD, 100, 1 << 20);
+        Bytes through = ((ReadReply.Page)
+                        groups.read(0, firstPage, false).toCompletableFuture().join())
+                .lastKey();
+        long version = table.timeToLive().version();
+        groups.apply(0, new Command.IndexExpiries(table.number(), version, List.of(), through, null));
         ExpiryState known = ((ReadReply.ExpiredAre) groups.read(0, new Read.GetExpired(table.number(), 0, 0, 0), true)
                         .toCompletableFuture()
                         .join())
                 .state();
-        Bytes through = known.indexing().through();
-        assertThat(through).isNotNull();
+        assertThat(known.indexing().through()).isNotNull().isEqualTo(through);
 
         groups.split(0, 0x8000);
-        groups.apply(0, new Command.IndexExpiries(table.number(), known.version(), List.of(), null, through));
+        groups.apply(0, new Command.IndexExpiries(table.number(), version, List.of(), null, through));
+        indexing.start();
         time.pass(2_000);
 
         assertThat(expired(table, 0) + expired(table, 1) + expired(table, 2)).isEqualTo(ITEMS);

@@ -40,6 +40,7 @@ class ExpirySweeperTest {
                 pool,
                 pool::current,
                 group -> leads.test(group),
+                group -> 0,
                 new FakePoolTime(this::poolMillis),
                 new BackgroundRunner(time, new BackgroundBudget(time, 1)),
                 Long.MAX_VALUE,
@@ -162,7 +163,7 @@ class ExpirySweeperTest {
         put("sessions", 30, 0);
         time.pass(10_000);
         put("sessions", 30, -5_000);
-        time.pass(40_000);
+        time.pass(1_100);
         assertThat(items("sessions")).isZero();
     }
 

@@ -84,7 +84,7 @@ class BackupAdminTest {
     }
 
     private void settle() {
-        new ConsumerPropagationStep(groups).take(sales());
+        new ConsumerPropagationStep(groups, () -> false).take(sales());
     }
 
     private static AdminResponse respond(CompletionStage<AdminResponse> response) {

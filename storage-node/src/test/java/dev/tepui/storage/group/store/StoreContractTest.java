@@ -9,6 +9,7 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import dev.tepui.testing.IntegrationTest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -66,6 +67,24 @@ class StoreContractTest {
             deleteRange(store, "", "");
             assertGoesOn(store);
             assertThat(keys(store, "a", "d", true)).containsExactly("b");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stores")
+    void shouldIngestItemsAboveEarlierWritesAndBelowLaterOnes(Opening opening) {
+        try (Store store = opening.open(directory)) {
+            put(store, "b", "1");
+            WriteBatch items = new WriteBatch();
+            Stream.of("a", "b", "c")
+                    .map(key -> key.getBytes(StandardCharsets.UTF_8))
+                    .forEach(key -> items.put(Family.ITEMS, key, key));
+
+            store.ingest(items);
+            deleteRange(store, "c", "d");
+
+            assertThat(keys(store, "a", "d", true)).containsExactly("a", "b");
+            assertThat(store.get(Family.ITEMS, new byte[] {'b'})).containsExactly('b');
         }
     }
 

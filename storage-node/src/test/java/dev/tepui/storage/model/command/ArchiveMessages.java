@@ -8,6 +8,8 @@ import dev.tepui.storage.model.catalogue.AttributeList;
 import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.encoding.KeyCodec;
+import dev.tepui.storage.model.load.LoadedRanges;
 import dev.tepui.storage.model.pool.Fence;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,7 @@ final class ArchiveMessages {
         all.put("read-reply-archives-are-with-skip", new ReadReply.ArchivesAre(List.of(progress.skipping(skip))));
         all.put("request-load-items", request(new Command.LoadItems(7, items, FULL_WRITE.indexes())));
         all.put("request-load-plain-items", request(new Command.LoadItems(7, items, null)));
+        addLoads(all);
         UUID id = new UUID(0x0102030405060708L, 0x090A0B0C0D0E0F10L);
         Transaction transaction = new Transaction(id, 4, List.of(4, 11), 300, null);
         List<Command.OfItem> actions = List.of(new Command.CheckItem(FULL_WRITE));
@@ -84,5 +87,17 @@ final class ArchiveMessages {
         all.put("read-get-archives", new Read.GetArchives(7));
         all.put("read-reply-time-is", new ReadReply.TimeIs(300, MILLIS, List.of(new UUID(1, 2))));
         all.put("read-reply-archives-are", new ReadReply.ArchivesAre(List.of(progress)));
+    }
+
+    private static void addLoads(Map<String, Object> all) {
+        KeyCodec.Range range = new KeyCodec.Range(bytes(0, 1), bytes(0, 9, 7));
+        all.put("request-load-run", request(new Command.LoadRun(7, 17, range, bytes(9, 8), FULL_WRITE.indexes(), 50)));
+        all.put("request-load-indexes", request(new Command.LoadIndexes(7, 3)));
+        all.put("request-finish-index-load", request(new Command.FinishIndexLoad(7, 17)));
+        all.put(
+                "request-delete-expired-up-to",
+                request(new Command.DeleteExpired(7, 1_764_000_000, List.of(bytes(0, 1, 2)), null, 300)));
+        all.put("read-get-loaded", new Read.GetLoaded(17));
+        all.put("read-reply-loaded-are", new ReadReply.LoadedAre(new LoadedRanges(List.of(range), 300, 50, MILLIS)));
     }
 }

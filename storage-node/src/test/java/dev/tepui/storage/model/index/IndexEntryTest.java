@@ -101,11 +101,10 @@ class IndexEntryTest {
             IndexSchema schema = write.indexes().schema(position);
             long before = thread.getCurrentThreadAllocatedBytes();
 
-            IndexEntry entry = IndexEntry.ofStored(
-                    schema, KeyCodec.ofItemCollection(write.key().hash(), schema), stored);
+            IndexEntry entry = IndexEntry.ofStored(schema).apply(new Bytes(stored));
 
             assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
-            assertThat(entry.key()).isEqualTo(expected.key());
+            assertThat(entry.key().bytes()).isEqualTo(expected.key().bytes());
             assertThat(entry.projected().bytes()).isEqualTo(expected.projected().bytes());
         }
     }

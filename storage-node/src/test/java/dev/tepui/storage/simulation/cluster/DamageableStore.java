@@ -146,6 +146,16 @@ record DamageableStore(Store intact, AtomicReference<Damage> badFile, DamageRepo
     }
 
     @Override
+    public boolean isWorthIngesting(long bytes) {
+        return intact.isWorthIngesting(bytes);
+    }
+
+    @Override
+    public void ingest(WriteBatch items) {
+        intact.ingest(items);
+    }
+
+    @Override
     public void flush() {
         intact.flush();
     }

@@ -45,6 +45,16 @@ final class FaultyStore implements Store {
     }
 
     @Override
+    public boolean isWorthIngesting(long bytes) {
+        return store.isWorthIngesting(bytes);
+    }
+
+    @Override
+    public void ingest(WriteBatch items) {
+        change(() -> store.ingest(items));
+    }
+
+    @Override
     public void flush() {
         change(store::flush);
     }

@@ -8,8 +8,7 @@ import dev.tepui.storage.api.operation.IndexAccess;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.PageRequest;
 import dev.tepui.storage.api.operation.Selection;
-import dev.tepui.storage.model.encoding.ItemCodec;
-import dev.tepui.storage.model.item.AttributeValue;
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.wire.json.JsonOutput;
 import java.util.Map;
@@ -66,45 +65,36 @@ public record PageResponse(Call call, PageRequest request, IndexAccess index, Pa
         }
         int count = 0;
         for (Bytes item : page.items()) {
-            count += request.filter().passes(attributes(item)) ? 1 : 0;
+            count += request.filter().passes(item) ? 1 : 0;
         }
         return count;
     }
 
     /** Whether the item at a position passes the filter, which sees only the attributes that the index projects. */
-    public boolean passes(int position, Map<String, AttributeValue> whole) {
+    public boolean passes(int position) {
         Filter filter = request.filter();
         boolean needsEntry = index.kind() == IndexAccess.Kind.LOCAL && !filter.isWithin(index);
-        return filter.passes(needsEntry ? attributes(page.items().get(position)) : whole);
+        return filter.passes(needsEntry ? page.items().get(position) : page.whole(position));
     }
 
     private int writeItems(JsonOutput out) {
-        Filter filter = request.filter();
         Selection selection = request.selection();
-        boolean mustBeKnown = !filter.acceptsAll() || selection.projection() != null;
+        AttributeSelection projected = AttributeSelection.ofPaths(selection.paths());
         int count = 0;
         for (int i = 0; i < page.items().size(); i++) {
             Bytes item = page.whole(i);
-            if (item == null) {
-                continue;
-            }
-            Map<String, AttributeValue> attributes = mustBeKnown ? attributes(item) : null;
-            if (!passes(i, attributes)) {
+            if (item == null || !passes(i)) {
                 continue;
             }
             count++;
             if (selection.projection() != null) {
-                out.item(item, attributes, selection.projection());
+                out.item(item, projected, selection.projection());
             } else {
                 boolean whole = selection.kind() == Selection.Kind.ALL_ATTRIBUTES;
                 out.item(whole ? item : page.items().get(i));
             }
         }
         return count;
-    }
-
-    private static Map<String, AttributeValue> attributes(Bytes item) {
-        return ItemCodec.decode(item.array()).attributes();
     }
 
     /** Writes the page's consumed capacity, if it was requested. */

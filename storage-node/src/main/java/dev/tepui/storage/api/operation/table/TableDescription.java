@@ -275,7 +275,7 @@ public final class TableDescription {
         }
         out.member("IndexStatus", "CREATING");
         if (table.status() == Table.Status.ACTIVE) {
-            out.member("Backfilling", index.status() == TableIndex.Status.BACKFILLING);
+            out.member("Backfilling", index.isBackfilling());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.dax.method;
 
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.encoding.ItemCodec;
 import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.item.AttributeValue;
@@ -18,8 +19,8 @@ import java.util.Map;
  */
 public final class ResponseTree implements JsonOutput {
     /**
-     * An item or a part of one; the whole item if a projection was requested. Stored items stay encoded and are decoded
-     * one at a time, because a decoded page would take sixty times the memory.
+     * An item or a part of one; whole attributes if a projection was requested. Stored items stay encoded and are
+     * decoded one at a time, because a decoded page would take sixty times the memory.
      */
     @FunctionalInterface
     interface Item {
@@ -127,13 +128,11 @@ public final class ResponseTree implements JsonOutput {
         return add((Item) () -> attributes);
     }
 
-    /**
-     * Keeps the whole item: clients build items from the paths of their projection, which only the whole item
-     * preserves.
-     */
+    /** Keeps whole attributes, because clients build items from the original paths of their projection. */
     @Override
-    public ResponseTree item(Bytes encoded, Map<String, AttributeValue> attributes, Projection wanted) {
-        return item(encoded);
+    public ResponseTree item(Bytes encoded, AttributeSelection attributes, Projection wanted) {
+        itemBytes += encoded.array().length;
+        return add((Item) () -> attributes.decode(encoded.array()));
     }
 
     @SuppressWarnings("unchecked") // Only these lists and maps are ever opened.

@@ -6,6 +6,7 @@ import dev.tepui.storage.api.operation.table.TableEncryption;
 import dev.tepui.storage.feature.importexport.format.ImportRequest;
 import dev.tepui.storage.model.catalogue.Destinations;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.json.CapacityJson;
 import dev.tepui.storage.wire.json.StructureJson;
@@ -16,6 +17,10 @@ import java.util.concurrent.CompletionStage;
 /** ImportTable: starts an import, which creates the table. Clients poll DescribeImport for completion. */
 record ImportTable(ImportExportJobs exchanges, ImportDescription description, TableEncryption encryption)
         implements Operation {
+
+    /** One member sorts all items. In a larger pool, all leaders together are faster item by item. */
+    private static final int SORTED_GROUPS_MAX = 8;
+
     @Override
     public CompletionStage<ResponseBody> handle(Call call) {
         Structure request = call.request();
@@ -37,9 +42,9 @@ record ImportTable(ImportExportJobs exchanges, ImportDescription description, Ta
                         throw ApiError.resourceInUse("Table already exists: " + name);
                     }
                     Job.Import files = new Job.Import(call.account(), 0, StructureJson.text(request));
-                    return exchanges
-                            .begin(call, files, exchanges.backups().groups().count())
-                            .thenApply(ImportExportJobs::begun);
+                    int groups = exchanges.backups().groups().count();
+                    boolean isSorted = groups <= SORTED_GROUPS_MAX && catalogue.supports(PoolFeature.SORTED_LOADS);
+                    return exchanges.begin(call, files, isSorted ? 1 : groups).thenApply(ImportExportJobs::begun);
                 })
                 .thenApply(job -> out -> description.write(out, job, null));
     }

@@ -1,6 +1,7 @@
 package dev.tepui.storage.feature.importexport.job;
 
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.load.ScratchFiles;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.feature.importexport.bulk.BulkJournal;
@@ -38,7 +39,11 @@ public record ImportExportContext(ApiModel model, Provisioning provisioning, Str
 
     /** Returns the job implementations for exports and imports. */
     public Map<Class<? extends Job.Work>, JobWork> works(
-            PoolMember pool, BackgroundRunner runner, ObjectStores stores, ScratchSpace.Factory scratch) {
+            PoolMember pool,
+            BackgroundRunner runner,
+            ObjectStores stores,
+            ScratchSpace.Factory scratch,
+            ScratchFiles runs) {
         return Map.of(
                 Job.Export.class,
                 new ExportJob(
@@ -61,6 +66,7 @@ public record ImportExportContext(ApiModel model, Provisioning provisioning, Str
                                 provisioning,
                                 region,
                                 runner.machine().random()),
-                        model));
+                        model,
+                        runs));
     }
 }

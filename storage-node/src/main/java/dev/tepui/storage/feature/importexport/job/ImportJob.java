@@ -2,16 +2,17 @@ package dev.tepui.storage.feature.importexport.job;
 
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
-import dev.tepui.storage.background.job.NewTableTarget;
+import dev.tepui.storage.background.load.ScratchFiles;
+import dev.tepui.storage.background.load.TableLoader;
 import dev.tepui.storage.background.runner.BackgroundRunner;
-import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.feature.importexport.format.ImportRequest;
 import dev.tepui.storage.model.catalogue.Job;
-import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.pool.control.catalogue.Tables;
+import dev.tepui.storage.pool.request.admission.Work;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.FailureReason;
 import dev.tepui.storage.wire.json.RequestReader;
@@ -45,6 +46,7 @@ final class ImportJob implements JobWork {
     private final ObjectStores stores;
     private final ImportTableCreator newTable;
     private final ApiModel model;
+    private final ScratchFiles scratch;
 
     /** @param model the API model, loaded with all operations of this version; it may not be available immediately */
     ImportJob(
@@ -53,7 +55,9 @@ final class ImportJob implements JobWork {
             Tables tables,
             ObjectStores stores,
             ImportTableCreator newTable,
-            ApiModel model) {
+            ApiModel model,
+            ScratchFiles scratch) {
+        this.scratch = scratch;
         this.groups = groups;
         this.runner = runner;
         this.tables = tables;
@@ -72,7 +76,7 @@ final class ImportJob implements JobWork {
         Job.Import files = (Job.Import) job.work();
         ImportRequest wanted = parseRequest(job);
         ObjectStore bucket = new UserBucket(wanted.bucket(), stores);
-        List<String> names = names(job, part, bucket, wanted);
+        List<ObjectStore.Entry> input = input(job, part, bucket, wanted);
         int number = files.table() == 0
                 ? newTable.create(
                         job,
@@ -83,15 +87,18 @@ final class ImportJob implements JobWork {
                 .filter(one -> one.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new JobFailedException("TableNotFound", "The table has been deleted", null));
-        ItemLoader<Command.LoadedItem> loader = NewTableTarget.loader(groups, runner, table);
+
         ImportErrors errors = new ImportErrors(wanted.bucket(), newTable.importArn(job, table.name()));
-        FileImport items = new FileImport(wanted, table, loader, errors);
-        for (String name : names) {
-            items.read(bucket, name);
+        try (TableLoader loader = job.parts() == 1 && tables.current().supports(PoolFeature.SORTED_LOADS)
+                ? TableLoader.ofAll(groups, runner, table, scratch)
+                : TableLoader.ofSome(groups, runner, table)) {
+            FileImport items = new FileImport(
+                    wanted, table, loader, errors, runner.budget().pacer(Work.LOAD));
+            items.read(bucket, input);
+            loader.finish();
+            report(bucket, job, part, errors);
+            return items.counts();
         }
-        loader.drain();
-        report(bucket, job, part, errors);
-        return items.counts();
     }
 
     private ImportRequest parseRequest(Job job) {
@@ -108,15 +115,15 @@ final class ImportJob implements JobWork {
         return folder + REPORTS;
     }
 
-    private List<String> names(Job job, int part, ObjectStore bucket, ImportRequest wanted) {
+    private List<ObjectStore.Entry> input(Job job, int part, ObjectStore bucket, ImportRequest wanted) {
         String reports = reports(job, wanted);
-        List<String> names = new ArrayList<>();
+        List<ObjectStore.Entry> input = new ArrayList<>();
         AtomicBoolean hasInput = new AtomicBoolean();
         bucket.list(wanted.prefix(), entry -> {
             if (!isMarker(entry) && !entry.name().startsWith(reports)) {
                 hasInput.set(true);
                 if (Math.floorMod(entry.name().hashCode(), job.parts()) == part) {
-                    names.add(entry.name());
+                    input.add(entry);
                 }
             }
             return true;
@@ -128,7 +135,7 @@ final class ImportJob implements JobWork {
                             + "'. Correct S3KeyPrefix, or upload the files first",
                     null);
         }
-        return names;
+        return input;
     }
 
     /** Tools leave empty markers such as {@code _SUCCESS}. An empty compressed file is truncated instead. */

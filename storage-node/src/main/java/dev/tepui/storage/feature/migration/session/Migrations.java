@@ -59,7 +59,7 @@ public record Migrations(Groups groups, Tables tables) {
     }
 
     private CompletionStage<Table> propagate(Table table) {
-        return new ConsumerPropagationStep(groups).take(table).thenApply(isKnown -> {
+        return ConsumerPropagationStep.of(groups, tables::current).take(table).thenApply(isKnown -> {
             if (!isKnown) {
                 throw new Groups.UnavailableException("a group is being split");
             }

@@ -1,14 +1,15 @@
 package dev.tepui.storage.feature.partiql.operation;
 
-import dev.tepui.storage.api.operation.Filter;
 import dev.tepui.storage.api.operation.query.PageResponse;
 import dev.tepui.storage.feature.partiql.compiler.Statement;
-import dev.tepui.storage.model.encoding.ItemCodec;
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.wire.json.JsonOutput;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One page of the results of a SELECT.
@@ -20,9 +21,12 @@ record SelectPage(Statement.Select select, PageResponse response, int range) {
     /** Writes the response of ExecuteStatement. */
     void write(JsonOutput out, StatementText statement) {
         out.beginObject().name("Items").beginArray();
+        AttributeSelection attributes = AttributeSelection.of(Stream.ofNullable(select.columns())
+                .flatMap(List::stream)
+                .map(column -> column.path().attribute()));
         int items = 0;
         for (int i = 0; i < response.page().items().size(); i++) {
-            items += writeItem(out, i) ? 1 : 0;
+            items += writeItem(out, i, attributes) ? 1 : 0;
         }
         out.endArray();
 
@@ -39,24 +43,15 @@ record SelectPage(Statement.Select select, PageResponse response, int range) {
     }
 
     /** Returns false if the item is skipped. */
-    private boolean writeItem(JsonOutput out, int position) {
+    private boolean writeItem(JsonOutput out, int position, AttributeSelection attributes) {
         Bytes whole = response.page().whole(position);
-        Filter filter = response.request().filter();
-        if (whole == null) {
-            return false;
-        }
-        if (filter.acceptsAll() && select.columns() == null) {
-            out.item(response.page().items().get(position));
-            return true;
-        }
-        Map<String, AttributeValue> attributes = ItemCodec.decode(whole.array()).attributes();
-        if (!response.passes(position, attributes)) {
+        if (whole == null || !response.passes(position)) {
             return false;
         }
         if (select.columns() == null) {
             out.item(response.page().items().get(position));
         } else {
-            out.item(columns(attributes));
+            out.item(columns(attributes.decode(whole.array())));
         }
         return true;
     }

@@ -18,6 +18,7 @@ import dev.tepui.storage.model.table.Generations;
 import dev.tepui.storage.model.table.IndexDefinition;
 import dev.tepui.storage.model.table.InsightsSettings;
 import dev.tepui.storage.model.table.StreamSink;
+import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableChange;
 import dev.tepui.storage.model.table.TableDefinition;
@@ -263,6 +264,14 @@ public record CatalogueTransition(CatalogueRecords records) {
         return change(settle.table(), table -> table.withConsumersSettled(settle.version()), before, writes);
     }
 
+    public Reply loadIndexes(Command.LoadIndexes load, PointView before, WriteBatch writes) {
+        return change(load.table(), table -> table.withIndexesLoading(load.version()), before, writes);
+    }
+
+    public Reply finishIndexLoad(Command.FinishIndexLoad finish, PointView before, WriteBatch writes) {
+        return change(finish.table(), table -> table.withIndexLoaded(finish.index()), before, writes);
+    }
+
     public Reply finishIndex(Command.FinishIndex finish, PointView before, WriteBatch writes) {
         return change(finish.table(), table -> table.withIndexFinished(finish.index()), before, writes);
     }
@@ -305,6 +314,10 @@ public record CatalogueTransition(CatalogueRecords records) {
         Counters counters = records.counters(before);
         if (CatalogueRecords.requireSupported(raise.version()) > counters.poolVersion()) {
             records.save(writes, new Counters(counters.version(), counters.nextTable(), raise.version()));
+            if (PoolFeature.LARGE_SWEEPS.isIn(raise.version())
+                    && records.sweeps(before).equals(SweepSettings.STANDARD)) {
+                records.save(writes, SweepSettings.UNLIMITED);
+            }
         }
         return new Reply.Done();
     }

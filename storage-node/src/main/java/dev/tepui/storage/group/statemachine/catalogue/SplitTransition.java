@@ -93,6 +93,8 @@ public record SplitTransition(PlacementTransition placements) {
         boolean specifiesIt = groups > 0
                 || command instanceof Command.SettleConsumers
                 || command instanceof Command.SettleTimeToLive
+                || command instanceof Command.LoadIndexes
+                || command instanceof Command.FinishIndexLoad
                 || command instanceof Command.FinishIndex
                 || command instanceof Command.ForgetStreams
                 || command instanceof Command.RemoveTable

@@ -99,11 +99,6 @@ public record ExpiryTransition(Shard shard) {
         return new Reply.Done();
     }
 
-    /** Returns whether an item has expired and must be deleted. */
-    boolean isDue(PointView view, String attribute, ItemKey key, long nowSeconds) {
-        return attribute != null && Expiry.isDue(expirySeconds(view, attribute, key), nowSeconds);
-    }
-
     /** The store holds other groups' items, too. */
     private long expirySeconds(PointView view, String attribute, ItemKey key) {
         return shard.owns(key)

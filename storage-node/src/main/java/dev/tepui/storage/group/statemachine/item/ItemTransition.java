@@ -18,7 +18,7 @@ import dev.tepui.storage.model.expression.ConditionEvaluator;
 import dev.tepui.storage.model.expression.ExpressionException;
 import dev.tepui.storage.model.expression.UpdateEvaluator;
 import dev.tepui.storage.model.index.ItemVersion;
-import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.item.Expiry;
 import dev.tepui.storage.model.item.ItemRules;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.migration.MigrationGate;
@@ -191,10 +191,16 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         }
         Overlay now = new Overlay(step.before());
         int deleted = 0;
-        for (Bytes position : sweep.positions()) {
-            ItemKey key = ItemKey.at(sweep.table(), position);
+        long bytes = 0;
+        for (int i = 0; i < sweep.positions().size() && bytes < sweep.maxBytes(); i++) {
+            ItemKey key = ItemKey.at(sweep.table(), sweep.positions().get(i));
+            // The store holds other groups' items, too.
+            ItemVersion item = ItemVersion.of(shard.owns(key) ? now.get(Family.ITEMS, diskKey(key)) : null);
+            bytes += item.sizeBytes();
             // A locked item is skipped. It will still be due when the transaction has ended.
-            if (expiries.isDue(now, statistics.expiresBy(), key, sweep.nowSeconds()) && !locks.isLocked(now, key)) {
+            if (statistics.expiresBy() != null
+                    && Expiry.isDue(item.expirySeconds(statistics.expiresBy()), sweep.nowSeconds())
+                    && !locks.isLocked(now, key)) {
                 ApplyContext one = new ApplyContext(
                         new Position(step.index(), deleted),
                         1_000 * sweep.nowSeconds(),

@@ -57,6 +57,7 @@ public record TableAccessTransition(Shard shard, ChangeTransition changes, Expir
                             StoreLayout.itemsFrom(number, shard.firstHash()),
                             StoreLayout.itemsFrom(number, shard.lastHash() + 1));
             save(number, remaining, step);
+            LoadTransition.drop(shard.group(), number, step);
         }
         // A range tombstone slows down every later read, so skip it if there are no item collections.
         if (numbers > 1) {

@@ -22,6 +22,12 @@ public final class RequiredHashes {
             case Command.ClaimTokens(var claims) ->
                 claims.stream().mapToInt(claim -> claim.token().hash());
             case Command.LoadItems load -> load.items().stream().mapToInt(Command.LoadedItem::hash);
+            case Command.LoadRun run ->
+                IntStream.of(
+                        first(run.range().from()),
+                        run.range().isEmpty()
+                                ? first(run.range().to())
+                                : last(run.range().to()));
             case Command.ReplicateItems replicate -> replicate.items().stream().mapToInt(Command.ArrivedItem::hash);
             case Command.MigrateItems migrate -> migrate.items().stream().mapToInt(Command.MigratedItem::hash);
             case Command.RepeatItems(var table, var places) -> ofPlaces(places);

@@ -11,6 +11,7 @@ import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.StoreException;
+import dev.tepui.storage.group.store.WriteBatch;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.task.Batches;
@@ -43,7 +44,10 @@ import org.rocksdb.SstFileWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports the files of {@link FileExports}. With encryption at rest, it rewrites them with this member's keys. */
+/**
+ * Adds whole files to the store: sorted items, and the files of {@link FileExports}. With encryption at rest, it writes
+ * them with this member's keys.
+ */
 final class FileImports {
     private static final Logger LOG = LoggerFactory.getLogger(FileImports.class);
 
@@ -171,6 +175,37 @@ final class FileImports {
         }
     }
 
+    /** See {@link Store#ingest}. */
+    void ingestItems(WriteBatch items) throws RocksDBException {
+        Path file = directory.imports().resolve(imports.incrementAndGet() + FileExports.SUFFIX);
+        values.beginWriting();
+        try (NativeHandles handles = new NativeHandles()) {
+            Files.createDirectories(directory.imports());
+            try {
+                SstFileWriter writer = openWriter(file, handles);
+                for (WriteBatch.Change change : items.changes()) {
+                    WriteBatch.Put put = (WriteBatch.Put) change;
+                    writer.put(put.key(), values.seal(Family.ITEMS, put.key(), put.value()));
+                }
+                writer.finish();
+                ingest(Family.ITEMS, List.of(file.toString()));
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new StoreException("cannot write " + file + ": " + FailureText.of(e), e);
+        } finally {
+            values.endWriting();
+        }
+    }
+
+    private static SstFileWriter openWriter(Path file, NativeHandles handles) throws RocksDBException {
+        SstFileWriter writer =
+                handles.own(new SstFileWriter(RocksTuning.exportedWrites(handles), RocksTuning.exportedFile(handles)));
+        writer.open(file.toString());
+        return writer;
+    }
+
     /** Encryption and compactions copy the data, while the received files keep their space. */
     private boolean hasRoomForCopy(Path received, List<String> names) throws IOException {
         long neededBytes = reserveBytes;
@@ -236,9 +271,7 @@ final class FileImports {
             ReadOptions reads =
                     handles.own(new ReadOptions()).setFillCache(false).setReadaheadSize(RocksTuning.READ_AHEAD_BYTES);
             SstFileReaderIterator entries = handles.own(reader.newIterator(reads));
-            SstFileWriter writer = handles.own(
-                    new SstFileWriter(RocksTuning.exportedWrites(handles), RocksTuning.exportedFile(handles)));
-            writer.open(to.toString());
+            SstFileWriter writer = openWriter(to, handles);
             for (entries.seekToFirst(); entries.isValid(); entries.next()) {
                 byte[] key = entries.key();
                 byte[] value = entries.value();

@@ -5,9 +5,11 @@ import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import java.util.Objects;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /**
  * A bounded RocksDB iterator. Iterators are not pooled: an idle one pins the memtables and files that existed when it
@@ -26,12 +28,22 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
     private final NativeCallGate gate;
     private final OpenObjects owner;
     private final NativeHandles handles = new NativeHandles();
-    private final RocksIterator iterator;
+    private final NativeHandles partHandles = new NativeHandles();
+    private final ReadOptions options;
     private final RocksView.Source source;
     private final Family family;
     private final boolean ascending;
+
+    /** Null unless the cursor sees the whole latest state. */
+    private final TombstoneSkipper skipper;
+
+    /** Null unless the span may have several parts. */
+    private final Snapshot ownSnapshot;
+
+    /** Covers the current part of the span. Null after the last part. */
+    private RocksIterator iterator;
+
     private boolean started;
-    private boolean exhausted;
     private boolean closed;
 
     /** {@code options} is taken over and closed with the cursor. */
@@ -41,12 +53,27 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
         this.source = source;
         this.family = family;
         this.ascending = span.ascending();
-        handles.own(options);
-        options.setIterateLowerBound(handles.own(new Slice(span.from())));
-        options.setIterateUpperBound(handles.own(new Slice(span.to())));
-        this.iterator =
-                handles.own(source.database().newIterator(source.families().get(family), options));
+        this.options = handles.own(options);
+        boolean isLatest = options.snapshot() == null && options.readTier() == ReadTier.READ_ALL_TIER;
+        skipper = isLatest ? new TombstoneSkipper(source, family, span) : null;
+        ownSnapshot = isLatest && skipper.hasGaps() ? source.database().getSnapshot() : null;
+        if (ownSnapshot != null) {
+            options.setSnapshot(ownSnapshot);
+        }
+        open(isLatest ? skipper.nextPart() : span);
         owner.add(this);
+    }
+
+    private void open(Span partOrNull) {
+        partHandles.close();
+        iterator = null;
+        started = false;
+        if (partOrNull != null) {
+            options.setIterateLowerBound(partHandles.own(new Slice(partOrNull.from())));
+            options.setIterateUpperBound(partHandles.own(new Slice(partOrNull.to())));
+            iterator = partHandles.own(
+                    source.database().newIterator(source.families().get(family), options));
+        }
     }
 
     @Override
@@ -56,35 +83,36 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
             if (closed) {
                 throw new IllegalStateException("the cursor is closed");
             }
-            if (exhausted) {
-                return false;
+            while (iterator != null) {
+                move();
+                if (iterator.isValid()) {
+                    return true;
+                }
+                iterator.status();
+                open(skipper == null ? null : skipper.nextPart());
             }
-            move();
-            if (iterator.isValid()) {
-                return true;
-            }
-            exhausted = true;
-            iterator.status();
             return false;
         } catch (RocksDBException e) {
+            open(null);
             throw source.integrity().ofRead("reading a range", e);
         } finally {
             gate.leave();
         }
     }
 
-    private void move() {
-        if (!started) {
-            started = true;
-            if (ascending) {
-                iterator.seekToFirst();
-            } else {
-                iterator.seekToLast();
-            }
+    private void move() throws RocksDBException {
+        if (!started && ascending) {
+            iterator.seekToFirst();
+        } else if (!started) {
+            iterator.seekToLast();
         } else if (ascending) {
             iterator.next();
         } else {
             iterator.prev();
+        }
+        started = true;
+        if (skipper != null) {
+            skipper.learn(iterator);
         }
     }
 
@@ -111,7 +139,7 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
 
     private void enterValid() {
         gate.enter();
-        if (closed || !started || exhausted) {
+        if (closed || !started) {
             gate.leave();
             throw new IllegalStateException("the cursor is not on an entry");
         }
@@ -125,6 +153,10 @@ final class RocksCursor implements Cursor, OpenObjects.Releasable {
     @Override
     public void release() {
         closed = true;
+        partHandles.close();
         handles.close();
+        if (ownSnapshot != null) {
+            source.database().releaseSnapshot(ownSnapshot);
+        }
     }
 }

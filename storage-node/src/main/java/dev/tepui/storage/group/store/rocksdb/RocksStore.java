@@ -50,6 +50,9 @@ public final class RocksStore implements Store {
         RocksDB.loadLibrary();
     }
 
+    /** An ingested file is not rewritten, so smaller ones would be too many. */
+    private static final long INGESTED_MIN_BYTES = 1 << 20;
+
     private final DataDirectory directory;
     private final StoredValues values;
     private final NativeCallGate gate = new NativeCallGate();
@@ -59,6 +62,7 @@ public final class RocksStore implements Store {
     private final SharedFlush sharedFlush = new SharedFlush(this::flushNow);
     private final GarbageTracker garbage = new GarbageTracker();
     private final StatisticsCache statistics = new StatisticsCache();
+    private final EmptyRanges emptyRanges = new EmptyRanges();
     private final SpaceReclaimer reclaimer;
     private final Cache cache;
     private final RateLimiter limiter = RocksTuning.limiter(handles);
@@ -108,7 +112,7 @@ public final class RocksStore implements Store {
         this.memory = new MemoryReader(database, handles.own(new ReadOptions()));
         this.properties = new RocksProperties(database, families, cache, gate);
         this.integrity = new StoreIntegrity(database, families, directory, gate, reports);
-        this.source = new RocksView.Source(database, families, values, integrity);
+        this.source = new RocksView.Source(database, families, values, integrity, emptyRanges);
         if (isLenient) {
             integrity.report(rejectionOrNull, Damage.Finder.STARTUP);
         }
@@ -218,7 +222,7 @@ public final class RocksStore implements Store {
 
     @Override
     public void write(WriteBatch batch) {
-        statistics.write(batch, () -> writeToDatabase(batch));
+        statistics.write(batch, () -> emptyRanges.write(batch, () -> writeToDatabase(batch)));
     }
 
     private void writeToDatabase(WriteBatch batch) {
@@ -292,9 +296,32 @@ public final class RocksStore implements Store {
         try {
             // RocksDB would block all writes while it flushes a memtable that overlaps a file.
             sharedFlush.run();
-            statistics.writeAny(() -> imports.importFiles(export, files, pacers.get()));
+            statistics.writeAny(() -> emptyRanges.write(null, () -> imports.importFiles(export, files, pacers.get())));
         } finally {
             gate.leave();
+        }
+    }
+
+    @Override
+    public boolean isWorthIngesting(long bytes) {
+        return bytes >= INGESTED_MIN_BYTES;
+    }
+
+    @Override
+    public void ingest(WriteBatch items) {
+        gate.enter();
+        try {
+            emptyRanges.write(items, () -> ingestNow(items));
+        } finally {
+            gate.leave();
+        }
+    }
+
+    private void ingestNow(WriteBatch items) {
+        try {
+            imports.ingestItems(items);
+        } catch (RocksDBException e) {
+            throw integrity.ofWrite("adding a file to", e);
         }
     }
 

@@ -19,7 +19,11 @@ import org.rocksdb.Snapshot;
 final class RocksView implements ReadView {
     /** The database, its column families and the value encryption. */
     record Source(
-            RocksDB database, Map<Family, ColumnFamilyHandle> families, StoredValues values, StoreIntegrity integrity) {
+            RocksDB database,
+            Map<Family, ColumnFamilyHandle> families,
+            StoredValues values,
+            StoreIntegrity integrity,
+            EmptyRanges emptyRanges) {
 
         /** Returns the plaintext of a stored value, or null for null. */
         byte[] open(Family family, byte[] key, byte[] value) {

@@ -1,10 +1,14 @@
 package dev.tepui.storage.pool.control.catalogue;
 
+import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.DeletionStage;
 import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Read;
+import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableArchive;
 import dev.tepui.storage.model.table.TableIndex;
@@ -13,8 +17,11 @@ import dev.tepui.storage.model.table.TableSink;
 import dev.tepui.storage.model.table.TableStream;
 import dev.tepui.storage.pool.request.placement.Groups;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +34,11 @@ import java.util.stream.Stream;
  *       or drop an index, or show a new table as ACTIVE.
  * </ol>
  */
-public record ConsumerPropagationStep(Groups groups) implements TableStep {
+public record ConsumerPropagationStep(Groups groups, BooleanSupplier hasSortedLoads) implements TableStep {
+    public static ConsumerPropagationStep of(Groups groups, Supplier<Catalogue> catalogue) {
+        return new ConsumerPropagationStep(groups, () -> catalogue.get().supports(PoolFeature.SORTED_LOADS));
+    }
+
     /** Returns the name under which groups retain changes for a stream. */
     public static String captureOf(TableStream stream) {
         return "stream " + stream.label();
@@ -81,7 +92,25 @@ public record ConsumerPropagationStep(Groups groups) implements TableStep {
         long version = table.consumers().version();
         AllGroups all = new AllGroups(groups);
         return propagate(all, table)
-                .thenCompose(known -> all.report(new Command.SettleConsumers(table.number(), version)));
+                .thenCompose(known -> needsLoad(table))
+                .thenCompose(loads -> all.report(
+                        loads
+                                ? new Command.LoadIndexes(table.number(), version)
+                                : new Command.SettleConsumers(table.number(), version)));
+    }
+
+    /** The index of an empty table is ready sooner without a load. Either result is correct. */
+    private CompletionStage<Boolean> needsLoad(Table table) {
+        CompletionStage<Boolean> hasItems = CompletableFuture.completedFuture(false);
+        if (table.consumers().indexes().haveLoadable() && hasSortedLoads.getAsBoolean()) {
+            for (int group = 0; group < groups.count(); group++) {
+                hasItems = hasItems.thenCombine(
+                        groups.read(group, new Read.GetStatistics(table.number()), true),
+                        (before, reply) ->
+                                before || reply instanceof ReadReply.StatisticsAre are && are.itemCount() > 0);
+            }
+        }
+        return hasItems;
     }
 
     @Override

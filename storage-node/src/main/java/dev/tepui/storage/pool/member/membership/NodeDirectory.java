@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * store/   the store's files
  * raft/    the Raft log and snapshots
  * keys/    with what a member encrypts its files, if it does
- * scratch/ what is sorted while archives are read; emptied at each start
+ * scratch/ what is being sorted; emptied at each start
  * attempts/ the parts of jobs that the process is running; may be deleted
  * poison/  log entries that have failed to apply
  * damage   the damage that has been found; may be deleted

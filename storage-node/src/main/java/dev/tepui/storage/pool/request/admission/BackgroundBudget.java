@@ -5,6 +5,7 @@ import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.task.Stages;
 import dev.tepui.storage.task.Timing;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,11 +24,11 @@ public final class BackgroundBudget {
     private static final double GROWTH = 1.1;
     private static final double CEILING_SHARE = 0.5;
 
-    /** The share of a member that a backfill may use beside the lightest client, even if that delays its requests. */
-    private static final double SPARE_SHARE = 0.25;
-
     /** The estimated cost of a request omits most of its fixed costs, which are high at a low rate. */
     private static final int CLIENT_COST_FACTOR = 3;
+
+    /** A waiting step checks this often whether its limits have changed. */
+    private static final long RECHECK_MILLIS = 250;
 
     private static final long PACED_STEP_MICROS = 1_000;
     private static final int SMALL_STEP_BYTES = 32 << 10;
@@ -48,7 +49,12 @@ public final class BackgroundBudget {
      * @param micros the cost of its steps
      * @param waitedMillis how long it has waited for the budget
      */
-    public record Totals(long micros, long waitedMillis) {}
+    public record Totals(long micros, long waitedMillis) {
+
+        Totals plus(Totals more) {
+            return new Totals(micros + more.micros, waitedMillis + more.waitedMillis);
+        }
+    }
 
     /**
      * The estimated costs since the process started.
@@ -66,9 +72,8 @@ public final class BackgroundBudget {
     private final StoreBudget store;
     private final Map<Work, Debt> urgent = new EnumMap<>(Work.class);
     private volatile long requestNanos;
-    private long earlierClientMicros;
+    private volatile long replicatedNanos;
     private double cpus;
-    private double spareCpus;
     private boolean wasUsed;
 
     /** Creates the budget of a member that has this many CPUs. */
@@ -77,18 +82,33 @@ public final class BackgroundBudget {
         this.memberCpus = memberCpus;
         cpus = CEILING_SHARE * memberCpus;
         long now = timing.nowNanos();
-        shared = new Debt(now);
+        shared = new Debt(now, this::microsPerSecond);
         store = new StoreBudget(now, memberCpus);
         requestNanos = now - TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+        replicatedNanos = requestNanos;
         for (Work work : Work.values()) {
             totals.put(work, new Totals(0, 0));
-            urgent.put(work, new Debt(now));
+            urgent.put(work, new Debt(now, this::microsPerSecond));
         }
     }
 
     /** Whether clients have used this member recently. */
     public boolean isLimited() {
         return timing.nowNanos() - requestNanos < TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+    }
+
+    /** Whether clients have recently used this member, or written to its replicas through other members. */
+    public boolean hasClients() {
+        return isLimited() || timing.nowNanos() - replicatedNanos < TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+    }
+
+    /** Records that this member's replicas have applied writes of clients. */
+    public void recordReplicatedWrites() {
+        replicatedNanos = timing.nowNanos();
+    }
+
+    private double microsPerSecond() {
+        return cpus() * 1e6;
     }
 
     /** Returns the current budget, which is infinite on an idle member. */
@@ -98,42 +118,54 @@ public final class BackgroundBudget {
 
     /** Returns the size of a step. It is small beside clients, because their writes wait behind it in the Raft log. */
     public int stepBytes() {
-        return isLimited() ? SMALL_STEP_BYTES : LARGE_STEP_BYTES;
+        return hasClients() ? SMALL_STEP_BYTES : LARGE_STEP_BYTES;
     }
 
     /** Pays for a step, and completes when the next may begin: at once, or later on the timer's thread. */
     public CompletableFuture<Void> spend(Work work, long micros) {
-        return spend(work, micros, 1);
-    }
-
-    /** Like {@link #spend(Work, long)}, with an urgency as in {@link #charge}. */
-    public CompletableFuture<Void> spend(Work work, long micros, double urgency) {
-        return after(charge(work, micros, urgency));
+        return spend(work, micros, 1, 1);
     }
 
     /**
-     * Pays for a step, and returns the milliseconds until the next may begin.
+     * Like {@link #spend(Work, long)}, for work that has fallen behind.
      *
-     * @param urgency divides the price, for work that has fallen behind; at least 1
+     * @param urgency divides the cost in CPU time; at least 1
+     * @param diskUrgency the same for the disk
      */
-    public long charge(Work work, long micros, double urgency) {
-        return charge(work, micros, urgency, 1);
+    public CompletableFuture<Void> spend(Work work, long micros, double urgency, double diskUrgency) {
+        return awaitPayment(work, charge(work, micros, urgency, diskUrgency));
     }
 
-    private synchronized long charge(Work work, long micros, double urgency, double diskShares) {
+    /** Records the cost of work that has its own limiter, so that other work yields to it. */
+    public void record(Work work, long micros, double urgency) {
+        charge(work, micros, urgency, 1);
+    }
+
+    private synchronized List<Debt.Share> charge(Work work, long micros, double urgency, double diskUrgency) {
         long now = timing.nowNanos();
-        long nanos = TimeUnit.MICROSECONDS.toNanos(micros);
-        long debt = 0;
+        List<Debt.Share> shares = store.charge(now, work, micros, diskUrgency);
         if (isLimited() && work != Work.MIGRATION_STREAM) {
-            double shares = work == Work.BACKFILL ? Math.max(urgency, spareCpus / cpus) : urgency;
-            debt = (shares >= URGENT ? urgent.get(work) : shared).charge(now, (long) (nanos / cpus / shares));
+            shares.add((urgency >= URGENT ? urgent.get(work) : shared).charge(now, micros / urgency));
             wasUsed |= micros > 0;
         }
-        debt = Math.max(debt, store.charge(now, work, micros, diskShares));
-        long waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, debt));
-        Totals before = totals.get(work);
-        totals.put(work, new Totals(before.micros() + micros, before.waitedMillis() + waitMillis));
-        return waitMillis;
+        totals.merge(work, new Totals(micros, 0), Totals::plus);
+        return shares;
+    }
+
+    private CompletableFuture<Void> awaitPayment(Work work, List<Debt.Share> shares) {
+        long millis = nextWaitMillis(work, shares);
+        return millis == 0
+                ? CompletableFuture.completedFuture(null)
+                : timing.after(millis).thenCompose(later -> awaitPayment(work, shares));
+    }
+
+    private synchronized long nextWaitMillis(Work work, List<Debt.Share> shares) {
+        long now = timing.nowNanos();
+        long millis = Math.min(
+                RECHECK_MILLIS,
+                shares.stream().mapToLong(share -> share.waitMillis(now)).max().orElse(0));
+        totals.merge(work, new Totals(0, millis), Totals::plus);
+        return millis;
     }
 
     /**
@@ -144,7 +176,7 @@ public final class BackgroundBudget {
      * @param cycles the store's backlog of compactions
      */
     public synchronized void recordStore(long compactedBytes, SyncDelays.Verdict syncs, double cycles) {
-        store.record(timing.nowNanos(), isLimited(), compactedBytes, syncs, cycles);
+        store.record(timing.nowNanos(), hasClients(), compactedBytes, syncs, cycles);
     }
 
     /** Whether a limit is in force that only {@link #recordStore} ends. */
@@ -176,10 +208,25 @@ public final class BackgroundBudget {
                 long ageNanos = work == Work.SNAPSHOT ? timing.nowNanos() - startNanos : 0;
                 double urgency = work == Work.SNAPSHOT ? URGENT + ageNanos / SNAPSHOT_SHARE_NANOS : 1;
                 long step = unpaid.getAndSet(0);
+                long stepNanos = timing.nowNanos();
                 long leastMillis = isLimited() ? (long) (step / cpusMax / 1_000) : 0;
-                block(Math.max(leastMillis, charge(work, step, urgency, 1 + ageNanos / SNAPSHOT_DISK_SHARE_NANOS)));
+                block(spend(work, step, urgency, 1 + ageNanos / SNAPSHOT_DISK_SHARE_NANOS));
+                long leftMillis = leastMillis - TimeUnit.NANOSECONDS.toMillis(timing.nowNanos() - stepNanos);
+                if (leftMillis > 0) {
+                    block(timing.after(leftMillis));
+                }
             }
         };
+    }
+
+    private static void block(CompletableFuture<Void> wait) {
+        try {
+            if (!wait.isDone()) {
+                Stages.await(wait);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns the totals of each kind of work. */
@@ -193,21 +240,7 @@ public final class BackgroundBudget {
                 .filter(entry -> entry.getKey().isFinite())
                 .mapToLong(entry -> entry.getValue().micros())
                 .sum();
-        return new Spent(CLIENT_COST_FACTOR * (earlierClientMicros + clientMicros.get()), jobMicros);
-    }
-
-    private CompletableFuture<Void> after(long millis) {
-        return millis == 0 ? CompletableFuture.completedFuture(null) : timing.after(millis);
-    }
-
-    private void block(long millis) {
-        if (millis > 0) {
-            try {
-                Stages.await(timing.after(millis));
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return new Spent(CLIENT_COST_FACTOR * clientMicros.get(), jobMicros);
     }
 
     void recordRequest(long nowNanos, long micros) {
@@ -224,10 +257,7 @@ public final class BackgroundBudget {
     synchronized void advance(long elapsed, Delays.Summary delays, boolean hasWaitingRequests) {
         boolean isLate = hasWaitingRequests || delays.areManyLate();
         cpus = Math.clamp(isLate ? cpus / 2 : cpus * Math.pow(GROWTH, elapsed), FLOOR_CPUS, CEILING_SHARE * memberCpus);
-        long micros = clientMicros.getAndSet(0);
-        earlierClientMicros += micros;
-        double clientCpus = micros / (1e3 * Admission.INTERVAL_MILLIS * elapsed);
-        spareCpus = hasWaitingRequests ? 0 : SPARE_SHARE * memberCpus - CLIENT_COST_FACTOR * clientCpus;
+
         wasUsed = false;
     }
 }

@@ -46,10 +46,14 @@ public record ProtectedGroups(
     private CompletionStage<Boolean> exceedsQuota(Command command) {
         AtomicReference<CompletionStage<Boolean>> verdict = new AtomicReference<>();
         addsData(command, table -> {
-            verdict.set(quotas.isExceeded(table, command instanceof Command.LoadItems));
+            verdict.set(quotas.isExceeded(table, isRestore(command)));
             return verdict.get() != null;
         });
         return verdict.get();
+    }
+
+    private static boolean isRestore(Command command) {
+        return command instanceof Command.LoadItems || command instanceof Command.LoadRun;
     }
 
     /** An update may shrink an item, but that is unknown here and not the usual case. */
@@ -67,6 +71,7 @@ public record ProtectedGroups(
             // Index backfills and restores resume when there is space again.
             case Command.RecordItems items -> toTable.test(items.table());
             case Command.LoadItems items -> toTable.test(items.table());
+            case Command.LoadRun run -> toTable.test(run.table());
             // The other region retries them.
             case Command.ReplicateItems(var table, var items, var indexes) ->
                 toTable.test(table)

@@ -2,10 +2,10 @@ package dev.tepui.storage.feature.dax.method;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tepui.storage.model.encoding.AttributeSelection;
 import dev.tepui.storage.model.expression.Projection;
 import dev.tepui.storage.model.item.Bytes;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ResponseTreeTest {
@@ -19,7 +19,7 @@ class ResponseTreeTest {
                 .name("Whole")
                 .item(unreadable)
                 .name("Wanted")
-                .item(unreadable, Map.of(), new Projection(List.of()))
+                .item(unreadable, AttributeSelection.ofPaths(List.of()), new Projection(List.of()))
                 .endObject();
 
         assertThat(tree.root()).containsOnlyKeys("Whole", "Wanted");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.job.JobScheduler;
+import dev.tepui.storage.background.load.ScratchFiles;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Job;
@@ -87,7 +88,8 @@ class ImportJobTest {
                 pool,
                 stores,
                 new ImportTableCreator(pool, pool, pool, "us-east-1", new Random(1)),
-                MODEL);
+                MODEL,
+                new ScratchFiles(directory.resolve("scratch"), () -> Long.MAX_VALUE, false));
         jobs = new JobScheduler(
                 new JobScheduler.Parts(
                         pool, pool::current, group -> true, FakePoolTime.of(pool::nowMillis), runner, () -> false),

@@ -92,7 +92,7 @@ final class MigratingPool {
         migrations = new Migrations(groups, tables);
         List<TableStep> steps = List.of(
                 new TableRemovalStep(groups, this::catalogue, null),
-                new ConsumerPropagationStep(groups),
+                new ConsumerPropagationStep(groups, () -> false),
                 new MigrationStep(groups));
         new TableStepRunner(steps, this::catalogue, () -> takesSteps, time).start();
     }

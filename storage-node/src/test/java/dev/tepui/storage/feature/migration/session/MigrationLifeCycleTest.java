@@ -243,7 +243,7 @@ class MigrationLifeCycleTest {
         cutOver(false);
         pool.takesSteps = false;
         pool.declare(MigrationChange.REMOVAL);
-        pool.await(new ConsumerPropagationStep(pool.groups).take(pool.table()));
+        pool.await(new ConsumerPropagationStep(pool.groups, () -> false).take(pool.table()));
         assertThat(pool.groups.split(0)).isTrue();
 
         assertThat(pool.await(new MigrationStep(pool.groups).take(pool.table())))

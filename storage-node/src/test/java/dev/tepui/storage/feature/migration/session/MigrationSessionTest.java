@@ -177,7 +177,7 @@ class MigrationSessionTest {
         Table before = pool.table();
         pool.await(session.cutOver(NOW_MILLIS));
 
-        pool.await(new ConsumerPropagationStep(pool.groups).take(before));
+        pool.await(new ConsumerPropagationStep(pool.groups, () -> false).take(before));
 
         assertThat(pool.put("a", "client")).isInstanceOf(Reply.Written.class);
     }

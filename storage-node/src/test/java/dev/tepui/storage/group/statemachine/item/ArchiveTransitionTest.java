@@ -23,8 +23,11 @@ import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Transaction;
+import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.AttributeValue;
 import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.load.LoadedRanges;
+import dev.tepui.storage.model.load.SortedItem;
 import dev.tepui.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +36,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -217,6 +223,50 @@ class ArchiveTransitionTest {
             assertThat(contents(store, family)).as(family.name()).isEqualTo(contents(expected, family));
         }
         assertThat(contents(store, Family.CHANGES)).isEmpty();
+    }
+
+    /** The crash keeps the ingested files of both runs, but not their applied index. */
+    @Test
+    void shouldLoadOverlappingRunsAsIfTheirItemsWerePutAlsoWhenTheyAreReplayed() {
+        IndexedTable table = new IndexedTable(1, Long.MAX_VALUE);
+        MemoryStore expected = new MemoryStore();
+        Machines putting = new Machines(new GroupStateMachine(SHARD, expected));
+        List.of(group, putting).forEach(each -> each.apply(new Command.SetTimeToLive(1, 1, "expires")));
+        NavigableSet<SortedItem> items = new TreeSet<>();
+        for (int i = 0; i < 200; i++) {
+            Map<String, AttributeValue> item =
+                    item("pk", "p" + i % 40, "sk", "s" + i, "n", i % 5, "expires", 1_800_000_000 + i);
+            putting.apply(table.put(item));
+            items.add(SortedItem.of(1, table.codec().encode(item), IndexedTable.encoded(item)));
+        }
+        List<Command> runs = List.of(run(table, items, 0x4000, 0xFFFF), run(table, items, 0, 0x7FFF));
+
+        runs.forEach(group::apply);
+        MemoryStore crashed = store.crashed();
+        GroupStateMachine restarted = new GroupStateMachine(SHARD, crashed);
+        assertThat(restarted.applied().index()).isOne();
+        assertThat(contents(crashed, Family.ITEMS)).hasSize(200);
+        runs.forEach(new Machines(restarted)::apply);
+
+        for (Family family : List.of(Family.ITEMS, Family.STATISTICS, Family.EXPIRY)) {
+            assertThat(contents(crashed, family))
+                    .as(family.name())
+                    .isEqualTo(contents(store, family))
+                    .isEqualTo(contents(expected, family));
+        }
+    }
+
+    private static Command run(IndexedTable table, Set<SortedItem> items, int firstHash, int lastHash) {
+        List<SortedItem> inside = items.stream()
+                .filter(item -> new Shard(0, firstHash, lastHash).owns(KeyCodec.hashOf(item.position())))
+                .toList();
+        return new Command.LoadRun(
+                1,
+                1,
+                LoadedRanges.hashes(firstHash, lastHash),
+                new Bytes(SortedItem.pack(inside, SortedItem.SMALL)),
+                table.indexes(),
+                0);
     }
 
     @Test

@@ -123,6 +123,21 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public boolean isWorthIngesting(long bytes) {
+        return bytes > 0;
+    }
+
+    @Override
+    public synchronized void ingest(WriteBatch items) {
+        write(items);
+        durable.put(Family.ITEMS, new TreeMap<>(durable.get(Family.ITEMS)));
+        items.changes().stream()
+                .map(WriteBatch.Put.class::cast)
+                .forEach(put -> durable.get(Family.ITEMS)
+                        .put(put.key().clone(), put.value().clone()));
+    }
+
+    @Override
     public synchronized void flush() {
         check();
         durable = share();

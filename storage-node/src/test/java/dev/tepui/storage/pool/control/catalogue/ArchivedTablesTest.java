@@ -58,8 +58,9 @@ class ArchivedTablesTest {
     void work() {
         time.pass(MINUTE);
         FinalBackupStep moments = new FinalBackupStep(groups, () -> "pool", FakePoolTime.of(() -> time.nowMillis()));
-        List<TableStep> steps =
-                List.of(new TableRemovalStep(groups, groups::catalogue, moments), new ConsumerPropagationStep(groups));
+        List<TableStep> steps = List.of(
+                new TableRemovalStep(groups, groups::catalogue, moments),
+                new ConsumerPropagationStep(groups, () -> false));
         new TableStepRunner(steps, groups::catalogue, () -> true, time).start();
     }
 

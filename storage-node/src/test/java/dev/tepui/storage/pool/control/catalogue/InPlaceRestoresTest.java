@@ -130,7 +130,7 @@ class InPlaceRestoresTest {
                 Stream.of(
                                 sealing(),
                                 new TableRemovalStep(groups, groups::catalogue, lastMoments),
-                                new ConsumerPropagationStep(groups),
+                                new ConsumerPropagationStep(groups, () -> false),
                                 new RestoreSwitchStep(groups, groups::catalogue, sealing()),
                                 new ReplacedTableReleaseStep(
                                         groups, groups::catalogue, lastMoments, FakePoolTime.of(clock::get), false))
@@ -146,7 +146,7 @@ class InPlaceRestoresTest {
     private void switchWithoutSealing() {
         begin("monday");
         finishLoading(null);
-        new ConsumerPropagationStep(groups).take(staged());
+        new ConsumerPropagationStep(groups, () -> false).take(staged());
         assertThat(advance(staged(), RestoreAction.SWITCH)).isEqualTo(new Reply.Done());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.tepui.storage.group.consensus.SyncDelays.Verdict;
 import dev.tepui.storage.task.Pacer;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Simulates background work beside clients. */
@@ -16,7 +17,8 @@ class BackgroundBudgetTest {
 
     /** Repeats a step that takes no time of its own, at most once a millisecond. */
     private void run(Work work, double urgency) {
-        member.time.schedule(() -> run(work, urgency), Math.max(1, budget.charge(work, STEP_MICROS, urgency)));
+        CompletableFuture.allOf(budget.spend(work, STEP_MICROS, urgency, 1), member.time.after(1))
+                .thenRun(() -> run(work, urgency));
     }
 
     /** Returns the CPUs that a kind of work gets during the next ten seconds. */
@@ -37,8 +39,8 @@ class BackgroundBudgetTest {
 
     @Test
     void shouldCountClientsAndFiniteWorkSeparately() {
-        budget.charge(Work.BULK_PUT, 700, 1);
-        budget.charge(Work.COMPACTION, 50, 1);
+        budget.record(Work.BULK_PUT, 700, 1);
+        budget.record(Work.COMPACTION, 50, 1);
         assertThat(budget.spent()).isEqualTo(new BackgroundBudget.Spent(0, 700));
 
         member.writer(1, 1).openLoop(100);
@@ -79,6 +81,7 @@ class BackgroundBudgetTest {
         run(Work.SNAPSHOT, 8);
         for (int poll = 0; poll < 10; poll++) {
             member.time.pass(200);
+            budget.recordReplicatedWrites();
             budget.recordStore(0, Verdict.CONGESTED, 0);
         }
         double floorCpus = DiskBudget.FLOOR_BYTES_PER_SECOND / Pacer.BYTES_PER_MICRO / 1e6;
@@ -87,7 +90,7 @@ class BackgroundBudgetTest {
         budget.recordStore(0, Verdict.CONGESTED, 0);
 
         assertThat(budget.dependsOnStore())
-                .as("after ten seconds without a verdict")
+                .as("after ten seconds without writes")
                 .isFalse();
     }
 
@@ -124,14 +127,26 @@ class BackgroundBudgetTest {
     }
 
     @Test
-    void shouldLetOnlyABackfillUseWhatALightClientLeavesIdle() {
-        SimulatedMember.Client light = member.writer(1, 1).openLoop(100);
-        member.time.pass(2_000);
-        light.withLatency(40);
-        run(Work.BACKFILL, 1);
+    void shouldNotLimitTheDiskOfAPoolWithoutClients() {
+        for (int poll = 0; poll < 10; poll++) {
+            member.time.pass(200);
+            budget.recordStore(0, Verdict.CONGESTED, 0);
+        }
+
+        assertThat(budget.spend(Work.EXPIRY, 10_000_000)).isDone();
+    }
+
+    @Test
+    void shouldMakeALargeStepWaitForItsWholeCostUntilTheClientsLeave() {
+        SimulatedMember.Client flood = member.writer(1, 1).closedLoop(500);
         member.time.pass(1_000);
 
-        assertThat(budget.cpus()).isEqualTo(BackgroundBudget.FLOOR_CPUS);
-        assertThat(cpusOf(Work.BACKFILL)).isGreaterThan(1.8 * BackgroundBudget.FLOOR_CPUS);
+        CompletableFuture<Void> paid = budget.spend(Work.LOAD, 10_000_000);
+        member.time.pass(30_000);
+        assertThat(paid).isNotDone();
+
+        flood.stop();
+        member.time.pass(BackgroundBudget.IDLE_MILLIS + 1_000);
+        assertThat(paid).isDone();
     }
 }

@@ -64,8 +64,8 @@ class WriteThrottleTest {
         member.time.pass(60_000);
         budget.recordStore(0, Verdict.CALM, 2);
 
-        assertThat(budget.charge(Work.LOAD, 1_000_000, 1)).isGreaterThan(1_000);
-        assertThat(budget.charge(Work.EXPIRY, 1_000_000, 1)).isZero();
+        assertThat(budget.spend(Work.LOAD, 1_000_000)).isNotDone();
+        assertThat(budget.spend(Work.EXPIRY, 1_000_000)).isDone();
         assertThat(budget.clientWriteCpus()).isInfinite();
     }
 }
