@@ -53,7 +53,8 @@ public final class PeerRun {
         results.put(
                 Figure.EMPTY_MIB,
                 empty.residentKib() / 1024.0 / target.processes().size());
-        LoadGenerator generator = new LoadGenerator(target::addresses, put, 0);
+        // A pool that has just started may throttle the full load on a slow machine.
+        LoadGenerator generator = new LoadGenerator(target::addresses, put, 0).retryingThrottled();
         for (int i = 0; i < windows; i++) {
             results.addWindow(generator
                     .run(Load.closed(connections, size.warmUp().window()))
