@@ -49,7 +49,7 @@ public final class ExpiryIndexer extends PeriodicWorker {
     private final Supplier<Catalogue> catalogue;
     private final Supplier<List<Table>> expiring;
     private final IntPredicate leads;
-    private final AtomicBoolean hasIndexed = new AtomicBoolean();
+    private final AtomicBoolean hasMorePages = new AtomicBoolean();
 
     /** The backfills that are known to be complete and need no further check. */
     private final Set<Backfill> complete = ConcurrentHashMap.newKeySet();
@@ -74,7 +74,7 @@ public final class ExpiryIndexer extends PeriodicWorker {
         this.catalogue = catalogue;
         this.expiring = new CatalogueView<>(catalogue, Catalogue::expiringTables);
         this.leads = leads;
-        task.withDelay(() -> hasIndexed.getAndSet(false) ? 0 : PERIOD_MILLIS);
+        task.withDelay(() -> hasMorePages.getAndSet(false) ? 0 : PERIOD_MILLIS);
     }
 
     /** Processes one page of each incomplete table and group. */
@@ -147,7 +147,9 @@ public final class ExpiryIndexer extends PeriodicWorker {
                     new Command.IndexExpiries(table.number(), state.version(), positions, page.lastKey(), through);
             long cost = Costs.ofWrite(page.items().size(), page.scannedBytes());
             return groups.write(group, index).thenCompose(indexed -> {
-                hasIndexed.set(page.lastKey() != null || hasIndexed.get());
+                if (page.lastKey() != null) {
+                    hasMorePages.set(true);
+                }
                 return budget.spend(Work.EXPIRY, cost);
             });
         });

@@ -57,12 +57,13 @@ public record RestoreStates(Groups groups, Catalogue catalogue, Table table, lon
         boolean isIndexing = !staged.consumers().indexes().areActive();
         boolean isFilling =
                 staged.status() == Table.Status.LOADING || staged.status() == Table.Status.CREATING && isIndexing;
-        return loading(staged)
-                .thenApply(loading -> new InPlaceRestoreState.Staged(
-                        staged.generation().restore().requestedFor(),
-                        isFilling ? loading : null,
-                        isIndexing,
-                        List.copyOf(Generations.unfilledRegions(staged))));
+        CompletionStage<TableState.Restore> restore =
+                isFilling ? loading(staged) : CompletableFuture.completedFuture(null);
+        return restore.thenApply(loading -> new InPlaceRestoreState.Staged(
+                staged.generation().restore().requestedFor(),
+                loading,
+                isIndexing,
+                List.copyOf(Generations.unfilledRegions(staged))));
     }
 
     private InPlaceRestoreState.Last last(String tableArn) {
