@@ -122,6 +122,26 @@ groups:
           description: >-
             The condition GrowthBlocked names the limit to raise. Writes fail when the volumes are full.
           runbook_url: "docs/monitoring.md#tepuipoolatmaximum"
+      # The slower of the last two days counts, so that one import does not fire the alert.
+      - alert: TepuiPoolFullInAWeek
+        expr: >-
+          label_replace(label_replace(
+            sum by (namespace, tepui_dev_pool) (max by (namespace, tepui_dev_pool, pod) (tepui_disk_own_bytes))
+            + 7 * min_over_time((
+              sum by (namespace, tepui_dev_pool) (max by (namespace, tepui_dev_pool, pod) (avg_over_time(tepui_disk_own_bytes[1h])))
+              - sum by (namespace, tepui_dev_pool) (max by (namespace, tepui_dev_pool, pod) (avg_over_time(tepui_disk_own_bytes[1h] offset 1d)))
+            )[26h:1h]),
+          "pool_namespace", "$1", "namespace", "(.*)"), "pool", "$1", "tepui_dev_pool", "(.*)")
+          > on (pool_namespace, pool) 0.85 * max by (pool_namespace, pool) (tepui_operator_pool_capacity_bytes)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: Pool {{ $labels.pool_namespace }}/{{ $labels.pool }} will reach its bounds within a week
+          description: >-
+            At the rate of the last two days, its data will fill the most cells and the largest volumes that its spec
+            allows. kubectl tepui status shows what each table occupies.
+          runbook_url: "docs/monitoring.md#tepuipoolfullinaweek"
       - alert: TepuiSingleCopy
         expr: max by (namespace, job, pool_namespace, pool) (tepui_operator_pool_copies) == 1
         for: 1h

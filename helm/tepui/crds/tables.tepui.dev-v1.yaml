@@ -69,6 +69,16 @@ spec:
               \ and `autoscaling`, `migration` and the resource policies, which are\
               \ removed with their fields."
             properties:
+              allowClonesTo:
+                description: "The namespaces whose Tables may clone this table with\
+                  \ `restoreFrom.namespace`. They can read all its items, at any recovery\
+                  \ point and in any of its backups. Defaults to none."
+                items:
+                  pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"
+                  type: "string"
+                maxItems: 64
+                type: "array"
+                x-kubernetes-list-type: "set"
               attributeDefinitions:
                 description: "The names and types of the attributes that the keys\
                   \ and search schemas of the table and its indexes use. A definition\
@@ -927,6 +937,14 @@ spec:
                     maxLength: 1024
                     minLength: 37
                     type: "string"
+                  namespace:
+                    description: "The namespace of the source, which makes the table\
+                      \ a clone. The source can then be in any pool, and its Table\
+                      \ must list this namespace in `allowClonesTo`. Not allowed with\
+                      \ `backupName` or `importARN`, or in `restoreInPlace`."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
                   tableName:
                     description: "The DynamoDB name of a table in the same pool that\
                       \ has point-in-time recovery, or had it when it was deleted."
@@ -964,6 +982,9 @@ spec:
                 - message: "restoreFrom.time requires tableRef or tableName. A backup\
                     \ has only one recovery point, so remove time to restore a backup"
                   rule: "!has(self.time) || has(self.tableRef) || has(self.tableName)"
+                - message: "restoreFrom.namespace requires tableRef, tableName, backupRef\
+                    \ or backupARN"
+                  rule: "!has(self.__namespace__) || !has(self.backupName) && !has(self.importARN)"
               restoreInPlace:
                 description: "Replaces all items of the existing table with those\
                   \ of a backup or a point in time. The table keeps serving until\
@@ -1008,6 +1029,14 @@ spec:
                         maxLength: 1024
                         minLength: 37
                         type: "string"
+                      namespace:
+                        description: "The namespace of the source, which makes the\
+                          \ table a clone. The source can then be in any pool, and\
+                          \ its Table must list this namespace in `allowClonesTo`.\
+                          \ Not allowed with `backupName` or `importARN`, or in `restoreInPlace`."
+                        maxLength: 63
+                        minLength: 1
+                        type: "string"
                       tableName:
                         description: "The DynamoDB name of a table in the same pool\
                           \ that has point-in-time recovery, or had it when it was\
@@ -1045,6 +1074,9 @@ spec:
                     - message: "restoreInPlace.from.time is required with tableRef\
                         \ or tableName, and not allowed with a backup"
                       rule: "has(self.time) == (has(self.tableRef) || has(self.tableName))"
+                    - message: "restoreInPlace.from cannot name a namespace. Clone\
+                        \ to a new table with restoreFrom"
+                      rule: "!has(self.__namespace__)"
                   tableID:
                     description: "The table's current `status.tableID`. The restore\
                       \ changes that ID, so the request takes effect only once, and\
@@ -3358,6 +3390,14 @@ spec:
                         maxLength: 1024
                         minLength: 37
                         type: "string"
+                      namespace:
+                        description: "The namespace of the source, which makes the\
+                          \ table a clone. The source can then be in any pool, and\
+                          \ its Table must list this namespace in `allowClonesTo`.\
+                          \ Not allowed with `backupName` or `importARN`, or in `restoreInPlace`."
+                        maxLength: 63
+                        minLength: 1
+                        type: "string"
                       tableName:
                         description: "The DynamoDB name of a table in the same pool\
                           \ that has point-in-time recovery, or had it when it was\
@@ -3476,6 +3516,14 @@ spec:
                       \ ImportTable. Not allowed in `restoreInPlace`."
                     maxLength: 1024
                     minLength: 37
+                    type: "string"
+                  namespace:
+                    description: "The namespace of the source, which makes the table\
+                      \ a clone. The source can then be in any pool, and its Table\
+                      \ must list this namespace in `allowClonesTo`. Not allowed with\
+                      \ `backupName` or `importARN`, or in `restoreInPlace`."
+                    maxLength: 63
+                    minLength: 1
                     type: "string"
                   tableName:
                     description: "The DynamoDB name of a table in the same pool that\

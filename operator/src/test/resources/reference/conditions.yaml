@@ -576,6 +576,11 @@ reasons:
       ACK.ResourceSynced=Unknown
     action: Wait; the operator retries. If the reason persists, fix the cause in the message.
     see: backups.md#restore
+  CloneNotAllowed:
+    Table: >-
+      Ready=False, Reconciling=True, IndexesActive=Unknown, MigrationSynced=Unknown, ACK.ResourceSynced=Unknown
+    action: Check the source's name, and ask its owner to add this namespace to `allowClonesTo`.
+    see: backups.md#clones
   Recoverable:
     Table: PointInTimeRecoveryAvailable=True
     action: None.

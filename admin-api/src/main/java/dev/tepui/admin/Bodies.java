@@ -1,5 +1,6 @@
 package dev.tepui.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /** The small request and response bodies. */
@@ -55,4 +56,20 @@ public final class Bodies {
             backups = backups == null ? List.of() : List.copyOf(backups);
         }
     }
+
+    /**
+     * The request {@code POST /v1/clones}, which names a backup or a table.
+     *
+     * @param definition the CreateTable request of the new table, whose key must be that of the source
+     * @param time the table's recovery point in epoch seconds; null for the latest
+     */
+    public record CloneRequest(JsonNode definition, String backupArn, String tableName, Long time) {}
+
+    /**
+     * The response to a {@link CloneRequest}, which only members interpret.
+     *
+     * @param restore describes the archive and the recovery point
+     * @param token lets its bearer read that archive from the source's members
+     */
+    public record CloneGrant(String restore, String token) {}
 }

@@ -68,6 +68,7 @@ class ArchitectureTest {
     /** The features that each feature imports. */
     private static final Map<String, Set<String>> FEATURES = Map.ofEntries(
             layer("backup"),
+            layer("clone", "backup"),
             layer("dax"),
             // An export reads the archive.
             layer("importexport", "backup"),
@@ -77,7 +78,9 @@ class ArchitectureTest {
             layer("region"),
             layer("scaling"),
             layer("sink"),
-            layer("stream"));
+            layer("stream"),
+            // An undo reads the archive, and is authorized like a bulk put.
+            layer("undo", "backup", "importexport"));
 
     private static final Set<String> WALL_CLOCK = Set.of(
             "java.lang.System.currentTimeMillis()", "java.time.Instant.now()", BASE + ".task.Machine.epochMillis()");

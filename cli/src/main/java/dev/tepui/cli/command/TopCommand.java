@@ -1,16 +1,10 @@
 package dev.tepui.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
-import dev.tepui.cli.kubernetes.PoolApi;
-import dev.tepui.cli.kubernetes.PoolRoute;
-import dev.tepui.cli.kubernetes.Tunnel;
-import dev.tepui.cli.manifest.Names;
 import dev.tepui.cli.view.HotKeysScreen;
-import dev.tepui.crd.v1alpha1.Table;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,21 +38,17 @@ final class TopCommand extends ClusterCommand {
 
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException, InterruptedException {
-        Table table = cluster.table(name);
-
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("TableName", table.getSpec().tableName);
+        ObjectNode request = TableApi.request();
         if (index != null) {
             request.put("IndexName", index);
         }
         if (limit != null) {
             request.put("Limit", limit);
         }
-        try (PoolRoute pool = PoolRoute.open(cluster, Names.poolOf(table), terminal::note);
-                Tunnel tunnel = Tunnel.open(cluster, pool, 0, warning -> terminal.note("warning: " + warning))) {
-            PoolApi api = new PoolApi(tunnel.endpoint(), pool.region());
-            JsonNode keys = api.call("Tepui.DescribeHotKeys", request, credentials.obtain(cluster, pool, api));
+        return TableApi.use(cluster, terminal, cluster.table(name), credentials, api -> {
+            JsonNode keys = api.call("DescribeHotKeys", request);
             terminal.result(keys, HotKeysScreen.of(keys));
-        }
-        return ExitCode.OK;
+            return ExitCode.OK;
+        });
     }
 }

@@ -22,6 +22,10 @@ final class WaitOptions {
             description = "How long to wait. The operation continues afterwards. Defaults to ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    Duration timeout() {
+        return timeout;
+    }
+
     boolean isSkipped() {
         return noWait;
     }

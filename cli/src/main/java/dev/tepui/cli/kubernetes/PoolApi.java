@@ -11,8 +11,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -27,6 +30,7 @@ import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
  */
 public record PoolApi(URI endpoint, String region) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Exchanges a ServiceAccount token for temporary credentials. */
@@ -42,16 +46,35 @@ public record PoolApi(URI endpoint, String region) {
     }
 
     /**
-     * Sends a signed request, and returns the response.
+     * Sends a signed request, and returns the response. It retries during a failover.
      *
      * @param target the value of {@code X-Amz-Target}
      * @throws CommandException if the pool responds with an error
      */
     public JsonNode call(String target, JsonNode request, Credentials credentials)
             throws IOException, InterruptedException {
-        Map<String, List<String>> headers =
-                Map.of("Content-Type", List.of("application/x-amz-json-1.0"), "X-Amz-Target", List.of(target));
-        return send(signed("dynamodb", headers, JSON.writeValueAsBytes(request), credentials));
+        String id = UUID.randomUUID().toString();
+        Instant deadline = Instant.now().plus(TIMEOUT);
+        for (int attempt = 1; ; attempt++) {
+            // These headers let the pool apply the request once, as it does for an SDK.
+            Map<String, List<String>> headers = Map.of(
+                    "Content-Type",
+                    List.of("application/x-amz-json-1.0"),
+                    "X-Amz-Target",
+                    List.of(target),
+                    "amz-sdk-invocation-id",
+                    List.of(id),
+                    "amz-sdk-request",
+                    List.of("attempt=" + attempt));
+            try {
+                return send(signed("dynamodb", headers, JSON.writeValueAsBytes(request), credentials));
+            } catch (IOException transientFailure) {
+                if (Instant.now().isAfter(deadline)) {
+                    throw transientFailure;
+                }
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
+        }
     }
 
     private HttpRequest.Builder signed(
@@ -94,6 +117,9 @@ public record PoolApi(URI endpoint, String region) {
             HttpResponse<byte[]> response =
                     client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
             JsonNode body = JSON.readTree(response.body());
+            if (response.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                throw new IOException(describeError(body, response.statusCode()));
+            }
             if (response.statusCode() != HttpURLConnection.HTTP_OK) {
                 throw new CommandException(describeError(body, response.statusCode()));
             }

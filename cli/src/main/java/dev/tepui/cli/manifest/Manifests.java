@@ -86,6 +86,25 @@ public final class Manifests {
         return table;
     }
 
+    /**
+     * Like {@link #restoredCopy}, in another namespace or pool.
+     *
+     * @param poolOrNull null for the namespace's default pool
+     * @param name null for the original's names
+     */
+    public static Table clone(
+            Table original, RestoreSource source, String namespace, PoolReference poolOrNull, String name) {
+        Table copy =
+                restoredCopy(original, source.inNamespace(original.getMetadata().getNamespace()), name, Instant.EPOCH);
+        copy.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(namespace)
+                .withName(name != null ? name : Names.of(original))
+                .build());
+        copy.getSpec().tableName = name != null ? name : original.getSpec().tableName;
+        copy.getSpec().poolRef = poolOrNull;
+        return copy;
+    }
+
     /** The complete manifest of a Table with the request, because applying a partial one would remove settings. */
     public static JsonNode withRestoreInPlace(JsonNode table, JsonNode request) {
         ObjectNode manifest = table.<ObjectNode>deepCopy().retain("apiVersion", "kind", "metadata", "spec");

@@ -4,7 +4,9 @@ import dev.tepui.cli.failure.CommandException;
 import dev.tepui.cli.failure.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
 public final class Times {
     private static final Pattern PART =
             Pattern.compile("\\G\\s*(\\d{1,6})\\s*(seconds?|secs?|s|minutes?|mins?|m|hours?|h|days?|d)(?![a-z])");
+    private static final Pattern TIME_OF_DAY = Pattern.compile("([01]?\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d))?");
     private static final String AGO = " ago";
     private static final int DURATION_MAX_CHARS = 64;
 
@@ -68,5 +71,24 @@ public final class Times {
             case 'h' -> ChronoUnit.HOURS;
             default -> ChronoUnit.DAYS;
         };
+    }
+
+    /**
+     * Parses the start or end of a period. It can also be a time of day, which stands for its last occurrence in the
+     * local time zone. The command must show what it has understood before it changes anything.
+     */
+    public static Instant ofPeriod(String text, ZonedDateTime now) {
+        Matcher clock = TIME_OF_DAY.matcher(text.strip());
+        if (!clock.matches()) {
+            return text.strip().equalsIgnoreCase("now")
+                    ? now.toInstant().truncatedTo(ChronoUnit.SECONDS)
+                    : recoveryPoint(text, now.toInstant());
+        }
+        LocalTime time = LocalTime.of(
+                Integer.parseInt(clock.group(1)),
+                Integer.parseInt(clock.group(2)),
+                clock.group(3) == null ? 0 : Integer.parseInt(clock.group(3)));
+        ZonedDateTime today = now.with(time);
+        return (today.isAfter(now) ? now.minusDays(1).with(time) : today).toInstant();
     }
 }

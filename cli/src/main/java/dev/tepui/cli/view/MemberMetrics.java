@@ -1,5 +1,6 @@
 package dev.tepui.cli.view;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,16 @@ public final class MemberMetrics {
     /** The highest value of a metric for each value of a label. */
     Map<String, Long> by(String label, String name) {
         return series(name).stream().collect(Collectors.toMap(sample -> sample.label(label), Sample::value, Math::max));
+    }
+
+    /** The sum of a metric's series for each table. A series that two members report during a failover counts once. */
+    static Map<String, Long> sumByTable(Collection<MemberMetrics> members, String name) {
+        return members.stream()
+                .flatMap(member -> member.series(name).stream())
+                .collect(Collectors.toMap(Sample::labels, sample -> sample, (one, other) -> one))
+                .values()
+                .stream()
+                .collect(Collectors.groupingBy(sample -> sample.label("table"), Collectors.summingLong(Sample::value)));
     }
 
     /** The replication groups that the member leads. */

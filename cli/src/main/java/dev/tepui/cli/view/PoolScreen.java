@@ -97,7 +97,8 @@ public final class PoolScreen {
     }
 
     private static String tables(List<TableRow> tables) {
-        TextTable table = new TextTable().row("TABLE", "STATE", "ITEMS", "SIZE", "RECOVERY WINDOW");
+        TextTable table = new TextTable()
+                .row("TABLE", "STATE", "ITEMS", "SIZE", "INDEXES", "CHANGES", "ARCHIVE", "RECOVERY WINDOW");
         tables.stream()
                 .limit(TABLES_MAX)
                 .forEach(row -> table.row(
@@ -105,6 +106,9 @@ public final class PoolScreen {
                         row.state(),
                         row.itemCount(),
                         TextTable.bytes(row.sizeBytes()),
+                        TextTable.bytes(row.indexBytes()),
+                        TextTable.bytes(row.retainedBytes()),
+                        TextTable.bytes(row.archiveBytes()),
                         row.earliestRestorableDateTime() == null
                                 ? null
                                 : row.earliestRestorableDateTime() + " to " + row.latestRestorableDateTime()));

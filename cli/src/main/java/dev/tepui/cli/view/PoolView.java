@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,12 +84,20 @@ public record PoolView(
             Long diskUsedBytes,
             Long diskTotalBytes) {}
 
-    /** A table with its recovery window. */
+    /**
+     * A table with its sizes and its recovery window.
+     *
+     * @param retainedBytes the changes that one zone keeps on disk for the table's stream and other consumers
+     * @param archiveBytes its archive for point-in-time recovery in the object store
+     */
     public record TableRow(
             String name,
             String state,
             Long itemCount,
             Long sizeBytes,
+            Long indexBytes,
+            Long retainedBytes,
+            Long archiveBytes,
             String earliestRestorableDateTime,
             String latestRestorableDateTime) {}
 
@@ -125,7 +134,7 @@ public record PoolView(
                 observed.isStale() ? List.of() : Objects.requireNonNullElse(status.zones, List.of()),
                 Objects.requireNonNullElse(status.regions, List.of()),
                 members,
-                observed.tables().stream().map(PoolView::row).toList(),
+                rows(observed),
                 observed.tables().stream()
                         .filter(table -> table.getStatus() != null && table.getStatus().migration != null)
                         .map(PoolView::migration)
@@ -225,7 +234,23 @@ public record PoolView(
                 .orElse("Running");
     }
 
-    private static TableRow row(Table table) {
+    /** The leaders of the groups report the sizes, so they are unknown while a member's metrics are missing. */
+    private static List<TableRow> rows(ObservedPool observed) {
+        boolean isComplete = !observed.pods().isEmpty()
+                && observed.metrics().size() == observed.pods().size();
+        Collection<MemberMetrics> members = isComplete ? observed.metrics().values() : List.of();
+        Map<String, Long> indexes = MemberMetrics.sumByTable(members, "tepui_index_bytes");
+        Map<String, Long> retained = MemberMetrics.sumByTable(members, "tepui_table_retained_bytes");
+        Map<String, Long> archives = MemberMetrics.sumByTable(members, "tepui_archive_bytes");
+        return observed.tables().stream()
+                .map(table -> {
+                    String name = table.getSpec().tableName;
+                    return row(table, indexes.get(name), retained.get(name), archives.get(name));
+                })
+                .toList();
+    }
+
+    private static TableRow row(Table table, Long indexBytes, Long retainedBytes, Long archiveBytes) {
         TableStatus status = Objects.requireNonNullElseGet(table.getStatus(), TableStatus::new);
         ContinuousBackupsStatus window = status.continuousBackups;
         return new TableRow(
@@ -233,6 +258,9 @@ public record PoolView(
                 state(new Conditions(status.conditions)),
                 status.itemCount,
                 status.tableSizeBytes,
+                indexBytes,
+                retainedBytes,
+                archiveBytes,
                 window == null ? null : window.earliestRestorableDateTime(),
                 window == null ? null : window.latestRestorableDateTime());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tepui.cli.failure.CommandException;
 import java.time.Instant;
+import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,5 +42,17 @@ class TimesTest {
             })
     void shouldRejectATimeThatIsAmbiguousOrInTheFuture(String text) {
         assertThatThrownBy(() -> Times.recoveryPoint(text, NOW)).isInstanceOf(CommandException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "15:05, 2026-12-23T14:05:00Z",
+        "9:30:15, 2026-12-23T08:30:15Z",
+        "23:50, 2026-12-22T22:50:00Z",
+        "now, 2026-12-23T14:05:00Z",
+        "5m ago, 2026-12-23T14:00:00Z"
+    })
+    void shouldTakeATimeOfDayAsItsLastLocalOccurrence(String text, Instant expected) {
+        assertThat(Times.ofPeriod(text, NOW.atZone(ZoneId.of("Europe/Berlin")))).isEqualTo(expected);
     }
 }

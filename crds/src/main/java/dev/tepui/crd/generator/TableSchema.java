@@ -90,6 +90,8 @@ final class TableSchema {
         at(root, "spec.localSecondaryIndexes[].keySchema").setXKubernetesListType("atomic");
         at(root, "spec.globalSecondaryIndexes[].projection.nonKeyAttributes").setXKubernetesListType("set");
         at(root, "spec.localSecondaryIndexes[].projection.nonKeyAttributes").setXKubernetesListType("set");
+        at(root, "spec.allowClonesTo").setXKubernetesListType("set");
+        at(root, "spec.allowClonesTo[]").setPattern("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$");
         at(root, "spec.poolRef").setXKubernetesMapType("atomic");
         at(root, "spec.restoreFrom").setXKubernetesMapType("atomic");
         at(root, "spec.restoreFrom.time").setFormat("date-time");
@@ -354,7 +356,10 @@ final class TableSchema {
                 rule(
                         "!has(self.time) || has(self.tableRef) || has(self.tableName)",
                         "restoreFrom.time requires tableRef or tableName. A backup has only one recovery point, so"
-                                + " remove time to restore a backup"));
+                                + " remove time to restore a backup"),
+                rule(
+                        "!has(self.__namespace__) || !has(self.backupName) && !has(self.importARN)",
+                        "restoreFrom.namespace requires tableRef, tableName, backupRef or backupARN"));
         addRules(
                 at(root, "spec.restoreInPlace.from"),
                 rule(
@@ -365,6 +370,9 @@ final class TableSchema {
                 rule(
                         "has(self.time) == (has(self.tableRef) || has(self.tableName))",
                         "restoreInPlace.from.time is required with tableRef or tableName, and not allowed with a"
-                                + " backup"));
+                                + " backup"),
+                rule(
+                        "!has(self.__namespace__)",
+                        "restoreInPlace.from cannot name a namespace. Clone to a new table with restoreFrom"));
     }
 }

@@ -41,4 +41,28 @@ public record RestoreSource(
         @JsonPropertyDescription("The point in time to restore to, in RFC 3339 format. Allowed only with `tableRef`"
                 + " or `tableName`. `restoreInPlace` then requires it, and `restoreFrom` defaults to the"
                 + " latest recovery point.")
-        String time) {}
+        String time,
+
+        @JsonPropertyDescription(
+                "The namespace of the source, which makes the table a clone. The source can then" + " be in any"
+                        + " pool, and its Table must list this namespace in `allowClonesTo`. Not allowed with `backupName` or"
+                        + " `importARN`, or in `restoreInPlace`.")
+        @Size(min = 1, max = 63)
+        String namespace) {
+    /** A source in the table's own namespace and pool. */
+    public RestoreSource(
+            String backupARN,
+            String backupName,
+            LocalReference backupRef,
+            String importARN,
+            String tableName,
+            LocalReference tableRef,
+            String time) {
+        this(backupARN, backupName, backupRef, importARN, tableName, tableRef, time, null);
+    }
+
+    /** The same source, as a table of another namespace or pool names it. */
+    public RestoreSource inNamespace(String name) {
+        return new RestoreSource(backupARN, backupName, backupRef, importARN, tableName, tableRef, time, name);
+    }
+}

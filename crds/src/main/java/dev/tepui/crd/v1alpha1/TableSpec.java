@@ -96,6 +96,11 @@ public final class TableSpec {
             + " the restore. Removing the field before the switch cancels the restore.")
     public RestoreInPlace restoreInPlace;
 
+    @JsonPropertyDescription("The namespaces whose Tables may clone this table with `restoreFrom.namespace`. They can"
+            + " read all its items, at any recovery point and in any of its backups. Defaults to none.")
+    @Size(max = 64)
+    public List<String> allowClonesTo;
+
     @JsonPropertyDescription("Accepted for compatibility with ACK, but does not change how the table is stored."
             + " Encryption at rest is configured for all tables of a pool, in `spec.encryption` of the"
             + " StoragePool.")

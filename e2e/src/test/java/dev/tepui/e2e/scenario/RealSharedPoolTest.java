@@ -39,6 +39,9 @@ class RealSharedPoolTest {
     private static final List<String> OF_TABLE = List.of(
             "connect --read-only -- aws dynamodb scan --table-name " + TABLE,
             "top " + TABLE,
+            "changes " + TABLE,
+            "undo " + TABLE + " --from '2s ago' --to now --dry-run",
+            "clone " + TABLE + " --to-namespace staging",
             "backup " + TABLE + " --name nightly",
             "restore " + TABLE + " --backup nightly --to copy",
             "kept",
@@ -162,8 +165,11 @@ class RealSharedPoolTest {
         KubectlPlugin plugin = new KubectlPlugin(cluster, team, scratch);
         String other = TEAMS.get(1 - TEAMS.indexOf(team));
         cluster.run(as(team) + """
-        kubectl patch table.tepui.dev %s --type merge -p '{"spec": {"contributorInsights": "ENABLED"}}'
+        kubectl patch table.tepui.dev %s --type merge \
+                  -p '{"spec": {"contributorInsights": "ENABLED", \
+                  "continuousBackups": {"pointInTimeRecoveryEnabled": true}}}'
         kubectl wait --for=jsonpath={.status.observedGeneration}=2 table.tepui.dev/%1$s
+                kubectl wait --for=condition=PointInTimeRecoveryAvailable --timeout=3m table.tepui.dev/%1$s
         """.formatted(TABLE));
         plugin.shell(as(team) + """
         kubectl tepui backup %1$s --name scratch

@@ -179,4 +179,35 @@ class TenantsTest {
                             .contains("\"phase\":\"" + step.getValue()));
         }
     }
+
+    @ClusterTest
+    void shouldCloneATableOfAnotherTenantOnlyWithConsent(TestCluster cluster) {
+        share(cluster, "");
+        try (var red = new TenantNamespace(cluster, "red");
+                var blue = new TenantNamespace(cluster, "blue")) {
+            red.apply(TABLE);
+            red.awaitReady(ORDERS, READY);
+            try (DynamoDbClient client = red.client()) {
+                put(client, ORDERS, "cloned");
+                String arn = client.createBackup(
+                                request -> request.tableName(ORDERS).backupName("copy"))
+                        .backupDetails()
+                        .backupArn();
+                put(client, ORDERS, "later");
+                await().atMost(PATIENCE)
+                        .until(() -> client.describeBackup(request -> request.backupArn(arn))
+                                .toString()
+                                .contains("AVAILABLE"));
+                blue.apply(TABLE + "  restoreFrom: {namespace: %s, backupARN: '%s'}\n".formatted(red.name, arn));
+            }
+            assertThat(blue.awaitReady(ORDERS, "CloneNotAllowed")).contains("allowClonesTo");
+
+            red.apply(TABLE + "  allowClonesTo: [" + blue.name + "]\n");
+
+            blue.awaitReady(ORDERS, READY);
+            try (DynamoDbClient client = blue.client()) {
+                assertThat(items(client, ORDERS)).isEqualTo(List.of(item("cloned")));
+            }
+        }
+    }
 }

@@ -2,7 +2,6 @@ package dev.tepui.operator.metrics;
 
 import dev.tepui.crd.v1alpha1.StoragePool;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +11,9 @@ import java.util.function.Function;
 
 /** A gauge with one series per pool, so that an alert can name a pool that has no running member. Thread-safe. */
 final class PoolGauge {
-    private final MultiGauge gauge;
+    private final SeriesGauge gauge;
     private final Function<StoragePool, Optional<Long>> measure;
     private final Function<StoragePool, Tags> labels;
-    private volatile Map<Tags, Long> values = Map.of();
 
     /** @param measure returns nothing for a pool that has no series */
     PoolGauge(MeterRegistry registry, String name, String description, Function<StoragePool, Optional<Long>> measure) {
@@ -29,20 +27,15 @@ final class PoolGauge {
             Function<StoragePool, Optional<Long>> measure,
             Function<StoragePool, Tags> labels) {
         this.labels = labels;
-        this.gauge = MultiGauge.builder(name).description(description).register(registry);
+        this.gauge = new SeriesGauge(registry, name, description);
         this.measure = measure;
     }
 
-    /** Adds and removes series. Existing series stay registered, so no scrape misses them. */
-    synchronized void refresh(List<StoragePool> pools) {
+    void refresh(List<StoragePool> pools) {
         Map<Tags, Long> next = new HashMap<>();
         pools.forEach(pool ->
                 measure.apply(pool).ifPresent(value -> next.put(tags(pool).and(labels.apply(pool)), value)));
-        values = next;
-        gauge.register(next.keySet().stream()
-                .<MultiGauge.Row<?>>map(
-                        tags -> MultiGauge.Row.of(tags, () -> values.getOrDefault(tags, next.get(tags))))
-                .toList());
+        gauge.set(next);
     }
 
     /** Prometheus sets the label "namespace" to the namespace of the operator. */

@@ -2,8 +2,11 @@ package dev.tepui.operator.metrics;
 
 import dev.tepui.crd.v1alpha1.PoolMembership;
 import dev.tepui.crd.v1alpha1.PoolMembership.Phase;
+import dev.tepui.crd.v1alpha1.PoolStorage;
 import dev.tepui.crd.v1alpha1.ResourceStatus;
 import dev.tepui.crd.v1alpha1.StoragePool;
+import dev.tepui.crd.v1alpha1.StoragePoolSpec;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.crd.v1alpha1.condition.ConditionReason;
 import dev.tepui.crd.v1alpha1.condition.ConditionType;
 import dev.tepui.operator.naming.AuthenticationMode;
@@ -41,10 +44,15 @@ public final class ResourceMetrics {
      */
     public static void register(
             MeterRegistry registry, String kind, Supplier<? extends Stream<? extends HasMetadata>> resources) {
-        // Micrometer has no callback for the start of a scrape, so the counting gauges refresh the per-pool series.
-        Runnable onScrape = kind.equals(HasMetadata.getKind(StoragePool.class))
-                ? perPool(registry, () -> resources.get().map(StoragePool.class::cast))
-                : () -> {};
+        // Micrometer has no callback for the start of a scrape, so the counting gauges refresh the other series.
+        Runnable onScrape = switch (kind) {
+            case "StoragePool" -> perPool(registry, () -> resources.get().map(StoragePool.class::cast));
+            case "Table" -> {
+                JobMetrics jobs = new JobMetrics(registry);
+                yield () -> jobs.refresh(resources.get().map(Table.class::cast));
+            }
+            default -> () -> {};
+        };
         onScrape.run();
         for (String ready : STATUSES) {
             Gauge.builder("tepui.operator.resources", () -> {
@@ -79,8 +87,16 @@ public final class ResourceMetrics {
                         .filter(change -> change.phase() != Phase.Pending)
                         .map(PoolMembership::lastProgressTime)
                         .map(time -> Instant.parse(time).getEpochSecond()));
-        List<PoolGauge> gauges =
-                Stream.concat(Stream.of(ready, progress), protection(registry)).toList();
+        PoolGauge capacity = new PoolGauge(
+                registry,
+                "tepui.operator.pool.capacity.bytes",
+                "The total size of a pool's volumes in all zones, once it has as many cells and as large volumes as"
+                        + " its spec allows.",
+                pool -> Optional.ofNullable(pool.getSpec())
+                        .filter(spec -> spec.zones != null)
+                        .map(ResourceMetrics::capacityBytes));
+        List<PoolGauge> gauges = Stream.concat(Stream.of(ready, progress, capacity), protection(registry))
+                .toList();
         return () -> {
             List<StoragePool> all = pools.get().toList();
             gauges.forEach(gauge -> gauge.refresh(all));
@@ -126,6 +142,20 @@ public final class ResourceMetrics {
                         pool -> Tags.of(
                                 "reason",
                                 growthBlocked(pool).map(Condition::getReason).orElse(""))));
+    }
+
+    private static long capacityBytes(StoragePoolSpec spec) {
+        PoolStorage storage = spec.storage;
+        long volume = Stream.of(
+                        storage.size(),
+                        storage.growth() == null
+                                ? storage.size()
+                                : storage.growth().limit())
+                .mapToLong(size -> size.getNumericalAmount().longValue())
+                .max()
+                .orElseThrow();
+        int cells = spec.autoscaling == null ? spec.cells : Math.max(spec.cells, spec.autoscaling.maxCells());
+        return volume * cells * spec.zones.size();
     }
 
     private static Optional<Condition> growthBlocked(StoragePool pool) {

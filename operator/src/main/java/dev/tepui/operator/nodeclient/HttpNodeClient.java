@@ -182,6 +182,14 @@ public final class HttpNodeClient implements NodeClient {
     }
 
     @Override
+    public NodeResponse<Bodies.CloneGrant> grantClone(PoolAccess pool, Bodies.CloneRequest clone) {
+        return firstResponse(
+                pool,
+                host -> request(pool, host, "/v1/clones").POST(json(clone)).build(),
+                body -> readResponse(body, Bodies.CloneGrant.class));
+    }
+
+    @Override
     public NodeResponse<Void> deleteBackup(PoolAccess pool, String id) {
         String path = BACKUPS + "/" + encode(id);
         return firstResponse(pool, host -> request(pool, host, path).DELETE().build(), HttpNodeClient::ignoreBody);
@@ -448,8 +456,8 @@ public final class HttpNodeClient implements NodeClient {
 
     /** A request that names its intended recipient, because the address may now belong to another pod. */
     private HttpRequest.Builder requestToMember(PoolAccess pool, String host, String path) {
-        String scheme = pool.trusted() == null ? "http" : "https";
-        return HttpRequest.newBuilder(URI.create(scheme + "://" + host + ":" + pool.port() + path))
+
+        return HttpRequest.newBuilder(URI.create(pool.endpoint(host) + path))
                 .timeout(timeout)
                 .header("Authorization", "Bearer " + pool.token())
                 .header("Tepui-Pool", pool.pool())

@@ -2,6 +2,7 @@ package dev.tepui.operator.nodeclient;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.BackupState;
+import dev.tepui.admin.Bodies;
 import dev.tepui.admin.KeptState;
 import dev.tepui.admin.NodeStatus;
 import dev.tepui.admin.PoolMembers;
@@ -93,6 +94,9 @@ public interface NodeClient {
      * @param resource the UID of the Backup resource
      */
     NodeResponse<BackupState> createBackup(PoolAccess pool, String tableName, String name, String resource);
+
+    /** Returns the right to read the archive of a table or backup, for a clone in any pool. Changes nothing. */
+    NodeResponse<Bodies.CloneGrant> grantClone(PoolAccess pool, Bodies.CloneRequest clone);
 
     /** Deletes a backup. */
     NodeResponse<Void> deleteBackup(PoolAccess pool, String id);

@@ -39,4 +39,9 @@ public record PoolAccess(
     public String toString() {
         return "PoolAccess[hosts=" + hosts + ", port=" + port + "]";
     }
+
+    /** The URL of a member's admin port. */
+    public String endpoint(String host) {
+        return (trusted == null ? "http" : "https") + "://" + host + ":" + port;
+    }
 }

@@ -80,8 +80,8 @@ public sealed interface RestoreOrigin {
         }
         PoolNames other = BackupObserver.poolOf(found.get());
         if (!other.equals(pool)) {
-            return notFound(
-                    "The Backup " + name + " belongs to the pool " + other.name() + ", not to this table's pool.");
+            return notFound("The Backup " + name + " belongs to the pool " + other.name()
+                    + ", not to this table's pool. To clone it, set restoreFrom.namespace.");
         }
         return found.map(Backup::getStatus)
                 .filter(status -> BackupState.isCompleted(status.backupStatus))
@@ -124,8 +124,8 @@ public sealed interface RestoreOrigin {
         PoolNames other = TableObserver.poolOf(found.get());
         return other.equals(pool)
                 ? ofTableName(found.get().getSpec().tableName, source.time())
-                : notFound(
-                        "The Table " + name + " belongs to the pool " + other.name() + ", not to this table's pool.");
+                : notFound("The Table " + name + " belongs to the pool " + other.name()
+                        + ", not to this table's pool. To clone it, set restoreFrom.namespace.");
     }
 
     /** @param timeOrNull the time in RFC 3339 format; null for the latest recovery point */

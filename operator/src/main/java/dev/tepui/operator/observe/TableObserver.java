@@ -1,6 +1,7 @@
 package dev.tepui.operator.observe;
 
 import dev.tepui.admin.BackupState;
+import dev.tepui.admin.Bodies;
 import dev.tepui.admin.RecoveryState;
 import dev.tepui.admin.TableState;
 import dev.tepui.crd.v1alpha1.Backup;
@@ -16,10 +17,12 @@ import dev.tepui.operator.nodeclient.PoolAccess;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Observes the state of a Table: its pool from the informer cache, and the table from the pool's admin API. */
 public final class TableObserver {
@@ -84,10 +87,16 @@ public final class TableObserver {
                 ? ClusterTopology.of(context.getClient().nodes().list().getItems())
                 : ClusterTopology.NOT_READ;
         ConflictingTables namesakes = conflictingTables(table, inPool, context);
-        Optional<RestoreOrigin> origin = inPool.flatMap(response -> RestoreOrigin.of(
-                table,
-                response,
-                new LiveSources(tenancy.namespace(), context.getClient(), nodes, access.orElseThrow())));
+        Optional<RestoreOrigin> origin = inPool.flatMap(response -> response instanceof NodeResponse.NotFound
+                        && CloneOrigin.isClone(table)
+                ? Optional.of(new CloneOrigin(
+                                table,
+                                new CloneSources(table.getSpec().restoreFrom.namespace(), context))
+                        .resolve())
+                : RestoreOrigin.of(
+                        table,
+                        response,
+                        new LiveSources(tenancy.namespace(), context.getClient(), nodes, access.orElseThrow())));
         return new ObservedTable(
                 table, names, pool, access, inPool, namesakes, cascading, earlier, topology, origin, Map.of());
     }
@@ -159,6 +168,46 @@ public final class TableObserver {
         private <T extends HasMetadata> Optional<T> get(Class<T> type, String name) {
             return Optional.ofNullable(
                     client.resources(type).inNamespace(namespace).withName(name).get());
+        }
+    }
+
+    /** Takes Tables from the cache, so a namespace that this operator does not manage has none. */
+    private final class CloneSources implements CloneOrigin.Sources {
+        private final String namespace;
+        private final Context<Table> context;
+
+        CloneSources(String namespace, Context<Table> context) {
+            this.namespace = namespace;
+            this.context = context;
+        }
+
+        @Override
+        public Stream<Table> tables() {
+            return context.getPrimaryCache()
+                    .list(table -> namespace.equals(table.getMetadata().getNamespace()))
+                    .filter(table -> !isManagedByAnotherOperator(table));
+        }
+
+        @Override
+        public Optional<Backup> backup(String name) {
+            return Optional.ofNullable(context.getClient()
+                    .resources(Backup.class)
+                    .inNamespace(namespace)
+                    .withName(name)
+                    .get());
+        }
+
+        @Override
+        public Optional<PoolAccess> access(Table source) {
+            Tenancy tenancy = Tenancy.of(source);
+            return TenantObserver.cache(StoragePool.class, context)
+                    .get(new ResourceID(tenancy.pool().name(), tenancy.pool().namespace()))
+                    .flatMap(pool -> TableObserver.this.access(pool, tenancy, source, context.getClient()));
+        }
+
+        @Override
+        public NodeResponse<Bodies.CloneGrant> grant(PoolAccess pool, Bodies.CloneRequest request) {
+            return nodes.grantClone(pool, request);
         }
     }
 

@@ -107,6 +107,7 @@ public record Notice(boolean warning, String reason, String message) {
                     ConditionReason.SOURCE_UNREACHABLE,
                     ConditionReason.SOURCE_UNUSABLE,
                     ConditionReason.RESTORE_SOURCE_NOT_FOUND,
+                    ConditionReason.CLONE_NOT_ALLOWED,
                     ConditionReason.RESTORE_FROM_IGNORED,
                     ConditionReason.TABLE_ID_MISMATCH,
                     ConditionReason.RECOVERY_BEHIND,

@@ -15,6 +15,7 @@ import dev.tepui.crd.v1alpha1.TableStatus;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Measurement;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -226,5 +227,38 @@ class MetricsTest {
                 .timer();
         assertThat(failed.count()).isEqualTo(2);
         assertThat(failed.totalTime(TimeUnit.MILLISECONDS)).isEqualTo(3);
+    }
+
+    @Test
+    void shouldExportTheBoundsOfAPoolAndTheProgressOfABackfill() {
+        KubernetesSerialization yaml = new KubernetesSerialization();
+        StoragePool pool = yaml.unmarshal("""
+                metadata: {namespace: shop, name: default}
+                spec:
+                  zones: [{name: a}, {name: b}, {name: c}]
+                  autoscaling: {minCells: 1, maxCells: 8}
+                  storage: {size: 10Gi, growth: {limit: 100Gi}}
+                """, StoragePool.class);
+        Table table = yaml.unmarshal("""
+                metadata: {namespace: shop, name: orders}
+                status:
+                  restoreSummary: {restoreInProgress: false, progressPercent: 100}
+                  globalSecondaryIndexesDescriptions:
+                    - {indexName: ready}
+                    - {indexName: new, backfillPercent: 40, estimate: {itemsPerSecond: 9000, secondsLeft: 70}}
+                """, Table.class);
+
+        ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(pool));
+        ResourceMetrics.register(registry, "Table", () -> Stream.of(table));
+
+        assertThat(registry.get("tepui.operator.pool.capacity.bytes").gauge().value())
+                .isEqualTo(2_400.0 * (1 << 30));
+        assertThat(registry.get("tepui.operator.table.load.progress.percent").gauges())
+                .extracting(gauge -> gauge.getId().getTag("index") + " " + gauge.value())
+                .containsExactly("new 40.0");
+        assertThat(registry.get("tepui.operator.table.load.remaining.seconds")
+                        .gauge()
+                        .value())
+                .isEqualTo(70);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.crd.v1alpha1.StoragePool;
 import dev.tepui.crd.v1alpha1.StoragePoolSpec;
 import dev.tepui.crd.v1alpha1.StoragePoolStatus;
+import dev.tepui.crd.v1alpha1.Table;
 import dev.tepui.operator.nodeclient.NodeResponse;
 import dev.tepui.testing.GoldenFile;
 import io.fabric8.kubernetes.client.http.StandardHttpRequest;
@@ -63,13 +64,20 @@ class OperatorMetricReferenceTest {
         StoragePool pool = new StoragePool();
         pool.getMetadata().setNamespace("shop");
         pool.getMetadata().setName("default");
-        pool.setSpec(new StoragePoolSpec());
+        pool.setSpec(new KubernetesSerialization().unmarshal("zones: [{name: a}]", StoragePoolSpec.class));
         pool.setStatus(new KubernetesSerialization().unmarshal("""
                         formed: true
                         membership: {phase: Moving, lastProgressTime: '2027-01-04T12:00:00Z', zones: [{name: a}]}
                         conditions: [{type: GrowthBlocked, status: 'True', reason: LimitReached}]
                         """, StoragePoolStatus.class));
         ResourceMetrics.register(registry, "StoragePool", () -> Stream.of(pool));
+        Table table = new KubernetesSerialization().unmarshal("""
+                        metadata: {namespace: shop, name: orders}
+                        status:
+                          restoreSummary:
+                            {restoreInProgress: true, progressPercent: 5, estimate: {itemsPerSecond: 1, secondsLeft: 1}}
+                        """, Table.class);
+        ResourceMetrics.register(registry, "Table", () -> Stream.of(table));
         BackupMetrics.register(registry, Stream::empty);
         BackupMetrics.registerSchedules(registry, Stream::empty, Clock.systemUTC());
         ResourceMetrics.registerBuildInfo(registry, "0.1.0");

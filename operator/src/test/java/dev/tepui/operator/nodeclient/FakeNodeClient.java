@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tepui.admin.BackupState;
+import dev.tepui.admin.Bodies;
 import dev.tepui.admin.KeptState;
 import dev.tepui.admin.MigrationState;
 import dev.tepui.admin.NodeStatus;
@@ -392,5 +393,10 @@ public final class FakeNodeClient implements NodeClient {
     @Override
     public NodeResponse<Void> deleteAccount(PoolAccess pool, String account) {
         throw new UnsupportedOperationException("this pool is not shared");
+    }
+
+    @Override
+    public NodeResponse<Bodies.CloneGrant> grantClone(PoolAccess pool, Bodies.CloneRequest clone) {
+        return new NodeResponse.NotFound<>();
     }
 }

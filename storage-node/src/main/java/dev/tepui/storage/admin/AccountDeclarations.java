@@ -1,6 +1,8 @@
 package dev.tepui.storage.admin;
 
 import dev.tepui.storage.model.catalogue.Destinations;
+import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.catalogue.Tenant;
 import dev.tepui.storage.model.catalogue.Tenants;
@@ -62,7 +64,11 @@ record AccountDeclarations(Account account) {
     /** Backups and imports are looked up in the account of the new table. */
     RestoreSource qualify(RestoreSource source) {
         return new RestoreSource(
-                source.backupArn(), account.qualify(source.tableName()), source.importArn(), source.atMillis());
+                source.backupArn(),
+                account.qualify(source.tableName()),
+                source.importArn(),
+                source.atMillis(),
+                source.cloned() == null ? null : qualify(source.cloned()));
     }
 
     private <T> SortedMap<ScalableDimension, T> qualify(SortedMap<ScalableDimension, T> scaling) {
@@ -104,5 +110,10 @@ record AccountDeclarations(Account account) {
                 spec.reverseReplication(),
                 spec.primary(),
                 spec.quietSeconds());
+    }
+
+    private Job.Restore qualify(Job.Restore clone) {
+        RemoteArchive remote = clone.remote();
+        return clone.withRemote(new RemoteArchive(account, remote.endpoints(), remote.certificates(), remote.token()));
     }
 }

@@ -57,7 +57,7 @@ public final class AdminRoutes {
     }
 
     /** Adds a route that also responds with 503 until the pool has a supported version. */
-    void addPoolRoute(String pattern, Handler handler) {
+    public void addPoolRoute(String pattern, Handler handler) {
         routes.add(new Route(Pattern.compile(pattern, Pattern.DOTALL), handler, Need.SUPPORTED_VERSION));
     }
 

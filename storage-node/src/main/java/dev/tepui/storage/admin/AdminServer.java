@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,9 @@ public final class AdminServer {
     private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
 
     private static final int IDLE_SECONDS = 60;
+
+    /** Clients without the admin token that stop reading must not take the memory of the API's requests. */
+    private static final int UNSENT_MAX_BYTES = 16 << 20;
 
     /** The addresses at which the connections of a port forward arrive. */
     private static final Set<String> FORWARDED = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
@@ -65,6 +69,7 @@ public final class AdminServer {
     private final Guard guard;
     private final ServiceReadiness service;
     private final List<HttpServer> servers = new ArrayList<>();
+    private final AtomicLong unsentBytes = new AtomicLong();
     private boolean tlsOnly;
 
     /** Creates the server; {@link #start} listens. Requests under {@code /v1/} are reported to {@code service}. */
@@ -116,7 +121,7 @@ public final class AdminServer {
                 .thenAccept(response -> send(request, response));
     }
 
-    private static void send(HttpServerRequest request, AdminResponse response) {
+    private void send(HttpServerRequest request, AdminResponse wanted) {
         if (request.response().ended() || request.response().closed()) {
             return;
         }
@@ -125,10 +130,16 @@ public final class AdminServer {
             // The rest of a rejected body will not be read.
             request.response().putHeader("Connection", "close");
         }
+        int bytes =
+                wanted.body().length > BODY_MAX_BYTES && !request.path().startsWith("/v1/") ? wanted.body().length : 0;
+        AdminResponse response = unsentBytes.getAndAdd(bytes) < UNSENT_MAX_BYTES || bytes == 0
+                ? wanted
+                : AdminResponse.error(503, "Unavailable", "too many large responses are in flight");
         request.response()
                 .setStatusCode(response.status())
                 .putHeader("Content-Type", response.contentType())
-                .end(Buffer.buffer(response.body()));
+                .end(Buffer.buffer(response.body()))
+                .onComplete(sent -> unsentBytes.addAndGet(-bytes));
     }
 
     private CompletionStage<AdminResponse> dispatch(HttpServerRequest request) {

@@ -1,7 +1,15 @@
 package dev.tepui.storage.admin;
 
+import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.catalogue.RestoreSource;
+import dev.tepui.storage.model.encoding.BackupCodec;
+import dev.tepui.storage.model.encoding.BinaryReader;
+import dev.tepui.storage.model.encoding.EncodingException;
+import dev.tepui.storage.model.identity.Account;
+import dev.tepui.storage.model.pool.GroupLayout;
 import io.vertx.core.json.JsonObject;
+import java.util.Base64;
 
 /** Reads the source of a restore. Its time is in epoch seconds. */
 final class RestoreSourceJson {
@@ -17,6 +25,9 @@ final class RestoreSourceJson {
         }
         if (Boolean.TRUE.equals(source.getValue("empty")) && source.size() == 1) {
             return RestoreSource.EMPTY;
+        }
+        if (source.getValue("clone") instanceof JsonObject clone) {
+            return new RestoreSource(null, null, null, 0, granted(clone));
         }
         String backup = optional(source, "backupArn");
         String table = optional(source, "tableName");
@@ -38,5 +49,25 @@ final class RestoreSourceJson {
 
     private static String optional(JsonObject object, String name) {
         return object.getValue(name) == null ? null : AdminJson.string(object, name);
+    }
+
+    /** The operator has added the endpoints and certificates. The rest comes from the source, which may be hostile. */
+    private static Job.Restore granted(JsonObject clone) {
+        RemoteArchive remote = new RemoteArchive(
+                Account.OWNER,
+                clone.getJsonArray("endpoints").stream().map(String::valueOf).toList(),
+                optional(clone, "certificates"),
+                AdminJson.string(clone, "token"));
+        try {
+            Job job = BackupCodec.getJob(
+                    new BinaryReader(Base64.getDecoder().decode(AdminJson.string(clone, "restore"))));
+            if (job.work() instanceof Job.Restore restore && restore.archive().groups() <= GroupLayout.GROUPS_MAX) {
+                return restore.withTable(0).withRemote(remote);
+            }
+        } catch (EncodingException unreadable) {
+            throw new IllegalArgumentException(
+                    "the source of the clone needs a newer release: " + unreadable.getMessage(), unreadable);
+        }
+        throw new IllegalArgumentException("the source of the clone has described no restore");
     }
 }

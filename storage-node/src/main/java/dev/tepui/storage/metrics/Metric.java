@@ -168,6 +168,18 @@ public enum Metric {
             "table",
             "index",
             "group"),
+    TABLE_RETAINED_BYTES(
+            "tepui_table_retained_bytes",
+            "Size on disk of the changes that a table retains for its stream, indexes, sinks, archive and other"
+                    + " regions, in a replication group that this member leads.",
+            "table",
+            "group"),
+    ARCHIVE_BYTES(
+            "tepui_archive_bytes",
+            "Size of the objects that a replication group has in a table's archive for point-in-time recovery (PITR),"
+                    + " on the group's leader. It excludes on-demand backups.",
+            "table",
+            "group"),
     TABLE_LOAD_PERCENT(
             "tepui_table_load_percent",
             "Progress of a table's restore or import in a replication group that this member leads, without its"

@@ -1,10 +1,14 @@
 package dev.tepui.storage.metrics;
 
+import dev.tepui.storage.group.store.Family;
+import dev.tepui.storage.group.store.ReadView;
 import dev.tepui.storage.group.store.StoreException;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.changelog.Capture;
+import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
+import dev.tepui.storage.model.encoding.StoreLayout;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
@@ -35,7 +39,8 @@ public final class TableSizeMetrics extends Collector {
      *
      * @param leads whether this node leads a given group
      */
-    public record Sources(Supplier<Catalogue> catalogue, Groups groups, IntPredicate leads, LocalReplicas replicas) {}
+    public record Sources(
+            Supplier<Catalogue> catalogue, Groups groups, IntPredicate leads, LocalReplicas replicas, ReadView store) {}
 
     private final Sources sources;
 
@@ -50,6 +55,7 @@ public final class TableSizeMetrics extends Collector {
         GaugeMetricFamily loads = family(Metric.TABLE_LOAD_PERCENT);
         Map<List<String>, ReadReply.StatisticsAre> sizes = new HashMap<>();
         Map<List<String>, ReadReply.StatisticsAre> indexes = new HashMap<>();
+        Map<List<String>, Long> retained = new HashMap<>();
         try {
             for (int group : led()) {
                 String ofGroup = String.valueOf(group);
@@ -63,6 +69,7 @@ public final class TableSizeMetrics extends Collector {
                                     List.of(label, TableLabels.isTableName(label) ? index : "", ofGroup),
                                     statistics(group, number),
                                     ReadReply.StatisticsAre::plus));
+                    retained.merge(List.of(label, ofGroup), retainedBytes(group, table.number()), Long::sum);
                     addBackfills(backfills, group, table);
                     if (table.status() == Table.Status.LOADING) {
                         loads.addMetric(List.of(table.name(), ofGroup), loadedPercent(group, table.number()));
@@ -84,7 +91,17 @@ public final class TableSizeMetrics extends Collector {
         GaugeMetricFamily indexBytes = family(Metric.INDEX_BYTES);
         indexes.forEach((labels, sum) ->
                 indexBytes.addMetric(labels, sum.clampedToZero().sizeBytes()));
-        return List.of(items, bytes, indexBytes, loads, backfills);
+        GaugeMetricFamily retainedBytes = family(Metric.TABLE_RETAINED_BYTES);
+        retained.forEach(retainedBytes::addMetric);
+        return List.of(items, bytes, indexBytes, retainedBytes, loads, backfills);
+    }
+
+    private long retainedBytes(int group, int table) {
+        return sources.store()
+                .storedBytes(
+                        Family.CHANGES,
+                        StoreLayout.changesAfter(group, table, Position.START),
+                        StoreLayout.changesEnd(group, table));
     }
 
     /** The numbers of a table's secondary indexes, by name. */

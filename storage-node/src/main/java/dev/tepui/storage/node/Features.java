@@ -1,5 +1,6 @@
 package dev.tepui.storage.node;
 
+import dev.tepui.storage.admin.AdminToken;
 import dev.tepui.storage.api.insights.InsightsOperations;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.api.policy.PolicyOperations;
@@ -7,6 +8,7 @@ import dev.tepui.storage.feature.Core;
 import dev.tepui.storage.feature.backup.BackupFeature;
 import dev.tepui.storage.feature.backup.api.BackupOperations;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
+import dev.tepui.storage.feature.clone.CloneFeature;
 import dev.tepui.storage.feature.dax.DaxFeature;
 import dev.tepui.storage.feature.dax.server.DaxServer;
 import dev.tepui.storage.feature.importexport.ImportExportFeature;
@@ -23,6 +25,7 @@ import dev.tepui.storage.feature.sink.SinkFeature;
 import dev.tepui.storage.feature.sink.lambda.RuntimeApiServer;
 import dev.tepui.storage.feature.stream.StreamFeature;
 import dev.tepui.storage.feature.stream.StreamOperations;
+import dev.tepui.storage.feature.undo.UndoFeature;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.storage.objectstore.ObjectStoreProbe;
@@ -51,7 +54,8 @@ public record Features(RegionWork regions, RuntimeApiServer.Parts functions, Dax
             NodeTls tls,
             ExternalCredentials credentials,
             TableDefinitionJson definitions,
-            ObjectStoreProbe storeProbe) {}
+            ObjectStoreProbe storeProbe,
+            AdminToken token) {}
 
     private static final class Model {
         private static final ApiModel INSTANCE = ApiModel.load(operationNames());
@@ -74,7 +78,8 @@ public record Features(RegionWork regions, RuntimeApiServer.Parts functions, Dax
                         ImportExportOperations.NAMES,
                         PartiQlFeature.NAMES,
                         ScalingOperations.NAMES,
-                        StreamOperations.NAMES)
+                        StreamOperations.NAMES,
+                        UndoFeature.NAMES)
                 .flatMap(Set::stream)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -100,11 +105,12 @@ public record Features(RegionWork regions, RuntimeApiServer.Parts functions, Dax
         ScalingFeature.register(core);
         PartiQlFeature.register(core.operations());
         ImportExportFeature.register(core, scratch);
+        UndoFeature.register(core, scratch);
+        CloneFeature.register(core, node.token(), node.definitions());
         BackupFeature.register(
                 core,
                 new BackupFeature.Limits(settings.archiveMillis(), settings.archiveBacklogBytes()),
-                node.engines().store(),
-                scratch,
+                new BackupFeature.Storage(node.engines().store(), scratch, network::openArchive),
                 node.storeProbe());
         DaxServer.Parts dax = settings.accelerator().enabled()
                 ? DaxFeature.register(

@@ -4,6 +4,7 @@ import dev.tepui.storage.admin.AdminToken;
 import dev.tepui.storage.feature.migration.source.SourceSettings;
 import dev.tepui.storage.feature.migration.source.SourceTable;
 import dev.tepui.storage.feature.sink.consumer.Poster;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.pool.control.provisioning.OperatorConnection;
@@ -16,6 +17,9 @@ import java.util.function.LongSupplier;
 public interface Network extends AutoCloseable {
     /** Opens the object stores, which the caller closes. */
     ObjectStores openObjectStores();
+
+    /** Opens the archive of a clone's source, as the store {@link ObjectStores#ofPool}. The caller closes it. */
+    ObjectStores openArchive(RemoteArchive archive);
 
     /** Returns the HTTP client of stream sinks. */
     Poster poster();

@@ -164,7 +164,15 @@ public final class Node implements AutoCloseable {
                     ? Features.register(
                             core,
                             new Features.Resources(
-                                    configuration, extension, engines, network, tls, credentials, definitions, probe))
+                                    configuration,
+                                    extension,
+                                    engines,
+                                    network,
+                                    tls,
+                                    credentials,
+                                    definitions,
+                                    probe,
+                                    token))
                     : Features.NONE;
             listenForMembers();
             ports = closing.add(network.listen(endpoints(token, core, features)));

@@ -51,8 +51,8 @@ record PoolCollectors(PoolMember pool, Engines engines, BackgroundWork work, Boo
         metrics.register(new OwnFilesMetrics(engines::ownBytes));
         metrics.register(new StoppedGroupMetrics(pool.poisonEntries()::stops));
         metrics.register(new AdmissionMetrics(pool.router().admission()));
-        metrics.register(new TableSizeMetrics(
-                new TableSizeMetrics.Sources(pool.locals()::catalogue, pool.router(), pool::leads, pool.locals())));
+        metrics.register(new TableSizeMetrics(new TableSizeMetrics.Sources(
+                pool.locals()::catalogue, pool.router(), pool::leads, pool.locals(), engines.store())));
         metrics.register(new TableLimitMetrics(pool.locals()::catalogue));
         metrics.register(new TenantMetrics(
                 pool.locals()::catalogue,

@@ -6,9 +6,11 @@ import dev.tepui.storage.feature.migration.source.SourceTable;
 import dev.tepui.storage.feature.migration.source.sdk.SdkSourceTable;
 import dev.tepui.storage.feature.sink.consumer.HttpPoster;
 import dev.tepui.storage.feature.sink.consumer.Poster;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.storage.objectstore.ObjectStores;
+import dev.tepui.storage.objectstore.remote.SourcePool;
 import dev.tepui.storage.pool.control.provisioning.OperatorConnection;
 import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.pool.request.placement.PoolTime;
@@ -40,6 +42,11 @@ final class SocketNetwork implements Network {
     @Override
     public ObjectStores openObjectStores() {
         return configuration.objectStore().open();
+    }
+
+    @Override
+    public ObjectStores openArchive(RemoteArchive archive) {
+        return new SourcePool(vertx, archive);
     }
 
     @Override

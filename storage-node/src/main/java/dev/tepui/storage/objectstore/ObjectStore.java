@@ -1,5 +1,7 @@
 package dev.tepui.storage.objectstore;
 
+import dev.tepui.storage.task.FailureReason;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,5 +67,15 @@ public interface ObjectStore {
      */
     default boolean tryDeleteAll(List<String> names) {
         return names.stream().allMatch(this::tryDelete);
+    }
+
+    /** Returns the whole content of a small object. Throws like {@link #get}. */
+    default byte[] read(String name) {
+        try (InputStream content = get(name)) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.UNAVAILABLE, "cannot read " + name + ": " + FailureReason.of(e), e);
+        }
     }
 }

@@ -17,6 +17,7 @@ import dev.tepui.storage.group.consensus.LatencyHistogram;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.group.store.WriteStalls;
+import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
@@ -66,7 +67,7 @@ final class IdleMember {
                         new OwnFilesMetrics(() -> OptionalLong.of(100)),
                         new AdmissionMetrics(new Admission(new VirtualTime(), 2, () -> -1, table -> Account.OWNER)),
                         new TableSizeMetrics(new TableSizeMetrics.Sources(
-                                () -> catalogue, new InMemoryPool(), group -> true, replicas)),
+                                () -> catalogue, new InMemoryPool(), group -> true, replicas, new MemoryStore())),
                         new TableLimitMetrics(() -> catalogue),
                         new TenantMetrics(() -> catalogue, () -> true, null),
                         new HotKeyMetrics(() -> catalogue, new KeyCounters(() -> catalogue, () -> 0)),

@@ -378,7 +378,7 @@ class MetricsTest {
                 .register(registry);
         new RequestMetrics(registry, new TableMetrics(registry)).responded("GetItem", "t", "OK", 1);
         Catalogue nothing = new Catalogue(0, new TreeMap<>());
-        new TableSizeMetrics(new TableSizeMetrics.Sources(() -> nothing, new InMemoryPool(), group -> true, null))
+        new TableSizeMetrics(new TableSizeMetrics.Sources(() -> nothing, new InMemoryPool(), group -> true, null, null))
                 .register(registry);
         new RecoveryMetrics(new RecoveryMetrics.Sources(() -> nothing, () -> 1, group -> true, null, EPOCH))
                 .register(registry);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.command.Read;
 import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.TableIndex;
@@ -67,8 +68,8 @@ class TableSizeMetricsTest {
         for (int i = 0; i < ITEMS; i++) {
             server.call("PutItem", "{\"TableName\":\"orders\",\"Item\":{\"pk\":{\"S\":\"%02d\"}}}".formatted(i));
         }
-        new TableSizeMetrics(
-                        new TableSizeMetrics.Sources(pool::current, pool, group -> leads.test(group), new Local(pool)))
+        new TableSizeMetrics(new TableSizeMetrics.Sources(
+                        pool::current, pool, group -> leads.test(group), new Local(pool), new MemoryStore()))
                 .register(registry);
     }
 

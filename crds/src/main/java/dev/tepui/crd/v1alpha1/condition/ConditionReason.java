@@ -321,6 +321,8 @@ public enum ConditionReason {
     RESTORE_SOURCE_NOT_FOUND("RestoreSourceNotFound"),
     /** The restore cannot start yet, because its source or the pool is not ready. */
     RESTORE_SOURCE_NOT_READY("RestoreSourceNotReady"),
+    /** The source of a clone does not exist, or its owner has not allowed this namespace to clone it. */
+    CLONE_NOT_ALLOWED("CloneNotAllowed"),
     /** The table can be restored to any second between the two times in its status. */
     RECOVERABLE("Recoverable"),
     /** Point-in-time recovery (PITR) is enabled in the spec, but there is no recovery point yet. */

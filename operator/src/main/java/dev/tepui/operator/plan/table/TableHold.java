@@ -177,7 +177,10 @@ public record TableHold(ObservedTable observed, TableSpec spec) {
     /** Any other {@code restoreFrom} may be left from the table's first creation, and would bring back stale items. */
     private boolean asksForLatest() {
         RestoreSource source = spec.restoreFrom;
-        return source != null && spec.tableName.equals(source.tableName()) && source.time() == null;
+        return source != null
+                && source.namespace() == null
+                && spec.tableName.equals(source.tableName())
+                && source.time() == null;
     }
 
     private StoragePool pool() {

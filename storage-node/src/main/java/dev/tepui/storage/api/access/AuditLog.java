@@ -52,7 +52,8 @@ public final class AuditLog {
             "UpdateItem");
 
     /** The table-level operations whose requests contain attribute values. */
-    private static final Set<String> WITH_EXPRESSIONS = Set.of("ExportTableToPointInTime", "StartBulkPutItems");
+    private static final Set<String> WITH_EXPRESSIONS =
+            Set.of("ExportTableToPointInTime", "StartBulkPutItems", "UndoChanges");
 
     /**
      * A completed request.

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Maps each operation to the permissions that its requests require. A request that its operation rejects for every
@@ -42,6 +43,7 @@ final class RequiredPermissions {
     private static final String DYNAMODB = "dynamodb:";
     private static final String SCALING = "application-autoscaling:";
     private static final String BULK_PUT_ITEMS = "dynamodb:BulkPutItems";
+    private static final String UNDO = "UndoChanges";
     private static final String ALL = "*";
     private static final String TABLE = "table/";
     private static final Set<String> PARTIQL =
@@ -66,6 +68,7 @@ final class RequiredPermissions {
     RequiredPermissions(String region) {
         this.region = region;
         items();
+        changes();
         planned.addAll(entries.keySet());
         bulkPuts();
         tables();
@@ -114,7 +117,7 @@ final class RequiredPermissions {
         RequiredPermission demand;
         if (PARTIQL.contains(operation)) {
             demand = statement(plan.kind(), path);
-        } else if (TRANSACTIONS.contains(operation)) {
+        } else if (TRANSACTIONS.contains(operation) || operation.equals(UNDO) && plan.kind() != Kind.READ) {
             demand = transactionAction(plan.kind(), path);
         } else if (operation.equals("StartBulkPutItems")) {
             demand = demand(BULK_PUT_ITEMS, path, WRITE_ITEMS);
@@ -162,6 +165,17 @@ final class RequiredPermissions {
         put("TransactGetItems", transaction());
         put("TransactWriteItems", transaction());
         put("UpdateItem", table("TableName", WRITE_ITEMS));
+    }
+
+    /** Changes can be those of any item, and an undo puts and deletes items. */
+    private void changes() {
+        Reader scan = table("TableName", READ_ITEMS);
+        Reader writes = (action, request, scope) -> Stream.of("PutItem", "DeleteItem")
+                .map(write -> demand(DYNAMODB + write, scope.table(request.string("TableName")), WRITE_ITEMS))
+                .toList();
+        entries.put("DescribeChangeJob", new Entry(DYNAMODB + "Scan", scan));
+        entries.put("InspectChanges", new Entry(DYNAMODB + "Scan", scan));
+        entries.put(UNDO, new Entry(DYNAMODB + "Scan", both(scan, writes)));
     }
 
     /** Like an import, a bulk put reads the pool's buckets. See also {@link BulkOperationScope}. */

@@ -13,8 +13,13 @@ import dev.tepui.storage.wire.shape.Structure;
  * The parameters of a read by key, other than the keys.
  *
  * @param projection null for whole items
+ * @param projected the attributes in which its paths begin
  */
-public record ReadOptions(Projection projection, boolean consistent) {
+public record ReadOptions(Projection projection, boolean consistent, AttributeSelection projected) {
+    public ReadOptions(Projection projection, boolean consistent) {
+        this(projection, consistent, projection == null ? null : AttributeSelection.ofPaths(projection.paths()));
+    }
+
     public static ReadOptions of(Structure request) {
         Projection older = LegacyProjection.of(request);
         Projection projection = ExpressionParameters.OF_READ.read(request).projection();
@@ -31,7 +36,7 @@ public record ReadOptions(Projection projection, boolean consistent) {
     /** Whether the projection selects nothing of an item. */
     public boolean selectsNothing(Bytes item) {
         return projection != null
-                && projection.applyTo(projected().decode(item.array())).isEmpty();
+                && projection.applyTo(projected.decode(item.array())).isEmpty();
     }
 
     /** Writes the requested attributes of an item as an object. A whole item is written directly from its bytes. */
@@ -39,12 +44,8 @@ public record ReadOptions(Projection projection, boolean consistent) {
         if (projection == null) {
             out.item(item);
         } else {
-            out.item(item, projected(), projection);
+            out.item(item, projected, projection);
         }
-    }
-
-    private AttributeSelection projected() {
-        return AttributeSelection.ofPaths(projection.paths());
     }
 
     /** The read units for an item, always based on its full size. Null means that the item does not exist. */

@@ -1,6 +1,7 @@
 package dev.tepui.storage.background.job;
 
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.table.Table;
 
@@ -11,11 +12,17 @@ final class JobRetention {
     /** Source: DynamoDB, for exports and imports. */
     private static final int DAYS = 90;
 
+    private static final long UNDO_MILLIS = 7 * DAY_MILLIS;
+    private static final long INSPECTION_MILLIS = 3_600_000;
+
     private JobRetention() {}
 
     static boolean isExpired(Job job, Catalogue catalogue, long nowMillis) {
         if (job.status() == Job.Status.RUNNING) {
             return false;
+        }
+        if (job.work() instanceof ChangeJob) {
+            return nowMillis - job.endedAtMillis() >= (ChangeJob.isUndo(job) ? UNDO_MILLIS : INSPECTION_MILLIS);
         }
         // Keep a completed restore while its table is CREATING, so that clients can see the restore source. While the
         // table is held, the job also distinguishes it from a placeholder.

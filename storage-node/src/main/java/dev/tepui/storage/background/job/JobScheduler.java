@@ -4,6 +4,7 @@ import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Account;
@@ -66,10 +67,11 @@ public final class JobScheduler implements Worker {
         static final int END = -1;
     }
 
-    /** The queues of tasks. A rate-limited bulk put can run for days, and must not delay a restore. */
+    /** The queues of tasks. A rate-limited bulk put can run for days, and must not delay a restore or an undo. */
     private enum Lane {
         GENERAL,
-        BULK_PUTS
+        BULK_PUTS,
+        CHANGES
     }
 
     /** A task in progress. */
@@ -215,6 +217,9 @@ public final class JobScheduler implements Worker {
     }
 
     private static Lane laneOf(Job job, Task task) {
+        if (job.work() instanceof ChangeJob) {
+            return Lane.CHANGES;
+        }
         return job.work().writesLikeAClient() && task.part() != Task.END ? Lane.BULK_PUTS : Lane.GENERAL;
     }
 

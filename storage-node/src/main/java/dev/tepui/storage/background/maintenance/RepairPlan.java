@@ -3,6 +3,7 @@ package dev.tepui.storage.background.maintenance;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.command.Command;
@@ -60,7 +61,7 @@ final class RepairPlan {
         return steps;
     }
 
-    /** Unfinished backups, restores, imports and bulk puts count on work that a group may have lost. */
+    /** Unfinished backups, restores, imports, bulk puts and undos count on work that a group may have lost. */
     private static List<Step> abortions(Catalogue catalogue, long nowMillis) {
         List<Step> steps = new ArrayList<>();
         catalogue.backups().values().stream()
@@ -69,7 +70,7 @@ final class RepairPlan {
                         backup, "A forced recovery may have lost changes that the backup needs.", catalogue))));
         catalogue.jobs().values().stream()
                 .filter(job -> job.status() == Job.Status.RUNNING
-                        && (job.work().table() != 0 || job.work().writesLikeAClient()))
+                        && (job.work().table() != 0 || job.work().writesLikeAClient() || ChangeJob.isUndo(job)))
                 .forEach(job -> steps.add(inCatalogue(new Command.FinishJob(job.id(), INTERRUPTED, nowMillis))));
         return steps;
     }

@@ -4,15 +4,27 @@ import dev.tepui.storage.feature.backup.archiving.ArchiveObserver;
 import dev.tepui.storage.metrics.Metric;
 import dev.tepui.storage.metrics.TableLabels;
 import dev.tepui.storage.objectstore.ObjectStoreException;
+import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
+import io.prometheus.client.GaugeMetricFamily;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Metrics for archiving tables to the object store. Thread-safe. */
-public final class ArchiveMetrics implements ArchiveObserver {
+public final class ArchiveMetrics extends Collector implements ArchiveObserver {
     private static final String OTHER_REASON = "other";
 
+    private record Tracked(String table, int group, Supplier<OptionalLong> bytes) {}
+
+    private final Set<Tracked> tracked = ConcurrentHashMap.newKeySet();
     private final Counter bytes;
     private final Counter failures;
     private final Counter restarts;
@@ -22,6 +34,7 @@ public final class ArchiveMetrics implements ArchiveObserver {
         bytes = counter(Metric.ARCHIVED_BYTES, registry);
         failures = counter(Metric.ARCHIVE_FAILURES, registry);
         restarts = counter(Metric.ARCHIVE_RESTARTS, registry);
+        register(registry);
     }
 
     private static Counter counter(Metric metric, CollectorRegistry registry) {
@@ -48,6 +61,26 @@ public final class ArchiveMetrics implements ArchiveObserver {
     @Override
     public void restarted(String table) {
         restarts.labels(tables.of(table)).inc();
+    }
+
+    @Override
+    public Runnable track(String table, int group, Supplier<OptionalLong> size) {
+        Tracked archive = new Tracked(table, group, size);
+        tracked.add(archive);
+        return () -> tracked.remove(archive);
+    }
+
+    @Override
+    public List<MetricFamilySamples> collect() {
+        Map<List<String>, Long> sizes = new HashMap<>();
+        tracked.forEach(archive -> archive.bytes()
+                .get()
+                .ifPresent(size -> sizes.merge(
+                        List.of(tables.of(archive.table()), String.valueOf(archive.group())), size, Long::sum)));
+        Metric metric = Metric.ARCHIVE_BYTES;
+        GaugeMetricFamily family = new GaugeMetricFamily(metric.id(), metric.help(), List.of(metric.labels()));
+        sizes.forEach(family::addMetric);
+        return List.of(family);
     }
 
     /** Removes the series of tables that no longer exist. */

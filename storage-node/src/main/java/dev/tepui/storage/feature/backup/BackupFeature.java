@@ -16,7 +16,9 @@ import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.group.store.Store;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.Job;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.objectstore.ObjectStoreProbe;
+import dev.tepui.storage.objectstore.ObjectStores;
 import dev.tepui.storage.pool.PoolMember;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.catalogue.TableHoldGate;
@@ -25,6 +27,7 @@ import dev.tepui.storage.task.PeriodicWorker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Backups, point-in-time recovery and restores. Each group's leader archives a full copy and the subsequent changes in
@@ -47,17 +50,23 @@ public final class BackupFeature {
      */
     public record Limits(long archiveMillis, long backlogBytes) {}
 
+    /**
+     * The places that it reads and writes, apart from the object store.
+     *
+     * @param scratch temporary space for sorting the data that is read from the object store
+     * @param sources opens the archive of a clone's source
+     */
+    public record Storage(Store store, ScratchSpace.Factory scratch, Function<RemoteArchive, ObjectStores> sources) {}
+
     private BackupFeature() {}
 
-    /** {@code scratch} is temporary space for sorting the data that is read from the object store. */
-    public static void register(
-            Core core, Limits limits, Store store, ScratchSpace.Factory scratch, ObjectStoreProbe probe) {
+    public static void register(Core core, Limits limits, Storage storage, ObjectStoreProbe probe) {
         PoolMember pool = core.pool();
         Backups backups = core.backups();
         Operations.Environment api = core.operations().environment();
         core.operations().add(BackupOperations.of(pool.tables(), backups, api.provisioning(), api.encryption()));
 
-        ArchiveWork archiving = core.work().add(archiveWork(core, limits, store, scratch));
+        ArchiveWork archiving = core.work().add(archiveWork(core, limits, storage.store(), storage.scratch()));
         ShutdownArchiver last = archiving.finalArchiving(new ShutdownArchiver.Peers(
                 pool.placements()::get, pool.self(), pool.consensus().messenger()));
         pool.messages().register(last::handle, MessageKind.SHUTDOWN_POLL);
@@ -66,7 +75,12 @@ public final class BackupFeature {
                 .addJob(
                         Job.Restore.class,
                         new RestoreJob(
-                                pool.groups(), core.runner(), pool.tables()::current, core.objectStores(), scratch));
+                                pool.groups(),
+                                core.runner(),
+                                pool.tables()::current,
+                                core.objectStores(),
+                                storage.sources(),
+                                storage.scratch()));
         if (backups.hasObjectStore()) {
             core.work().add(new StoreCheck(core.runner(), probe));
         }

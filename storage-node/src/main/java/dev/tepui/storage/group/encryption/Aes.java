@@ -1,10 +1,10 @@
 package dev.tepui.storage.group.encryption;
 
+import dev.tepui.storage.model.item.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -28,13 +28,7 @@ final class Aes {
 
     /** Derives a key for a purpose. The derived key reveals nothing about the secret. */
     static byte[] derive(byte[] secret, byte[] purpose) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            return mac.doFinal(purpose);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("the JVM does not support HMAC with SHA-256", impossible);
-        }
+        return Digests.hmacSha256(secret, purpose);
     }
 
     static SecretKeySpec key(byte[] secret, byte[] purpose) {

@@ -10,6 +10,7 @@ import dev.tepui.storage.group.statemachine.item.ItemTransition;
 import dev.tepui.storage.group.statemachine.item.MigratedItemsTransition;
 import dev.tepui.storage.group.statemachine.item.RegionsTransition;
 import dev.tepui.storage.group.statemachine.item.TableAccessTransition;
+import dev.tepui.storage.group.statemachine.item.UndoTransition;
 import dev.tepui.storage.group.statemachine.retry.ClientBatch;
 import dev.tepui.storage.group.statemachine.retry.ClientRequests;
 import dev.tepui.storage.group.statemachine.state.ApplyContext;
@@ -74,6 +75,7 @@ final class DataDispatcher {
                 ownsAll(ofRegions) ? regions.apply(ofRegions, step) : notOwned(ofRegions);
             case Command.OfMigratedItems ofItems ->
                 ownsAll(ofItems) ? migrated.apply(ofItems, step) : notOwned(ofItems);
+            case Command.OfUndo ofUndo -> new UndoTransition(shard.group()).apply(ofUndo, step, this::write);
             case Command.OfArchiving ofArchiving -> archiving.apply(ofArchiving, step);
             case Command.DropTable drop -> access.drop(drop, step);
             case Command.DropItems drop -> access.drop(drop, step);

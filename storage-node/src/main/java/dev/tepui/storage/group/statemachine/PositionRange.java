@@ -62,6 +62,7 @@ record PositionRange(int from, int to, KeyCodec.Range positions) {
             case Command.OfItem action -> written(List.of(action));
             case Command.WriteItems(var writes) -> written(writes);
             case Command.BulkPutItems puts -> written(puts.writes());
+            case Command.RepairItems repair -> written(repair.writes());
             // After the split, these positions may be written without this group's knowledge.
             case Command.SplitGroup(var child, var firstHash, var voters) ->
                 List.of(new PositionRange(0, Integer.MAX_VALUE, KeyCodec.hashes(firstHash, 0xFFFF)));

@@ -5,14 +5,15 @@ import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A long-running restore, export, import or bulk put, executed in parts. The leader of group <i>n</i> runs the parts
- * <i>n</i>, <i>n</i> + groups, and so on. A part may run more than once, even on two members concurrently.
+ * A long-running restore, export, import, bulk put or undo, executed in parts. The leader of group <i>n</i> runs the
+ * parts <i>n</i>, <i>n</i> + groups, and so on. A part may run more than once, even on two members concurrently.
  *
  * @param id the table's id for a restore, otherwise the last part of the job's ARN
  * @param parts the number of parts
@@ -95,7 +96,7 @@ public record Job(
     }
 
     /** The kind of job and its parameters. */
-    public sealed interface Work permits Restore, Export, Import, BulkPut {
+    public sealed interface Work permits Restore, Export, Import, BulkPut, ChangeJob {
         /** The number of the new table that the job loads; 0 if the job has none or it does not exist yet. */
         default int table() {
             return 0;
@@ -114,10 +115,13 @@ public record Job(
 
     public Account account() {
         return switch (work) {
+            case Restore restore
+            when restore.remote() != null -> restore.remote().account();
             case Restore restore -> Account.inArn(restore.sourceTableArn()).orElse(Account.OWNER);
             case Export export -> Account.inArn(export.tableArn()).orElse(Account.OWNER);
             case Import files -> files.account();
             case BulkPut put -> Account.of(put.tableName());
+            case ChangeJob changes -> Account.of(changes.tableName());
         };
     }
 
@@ -133,6 +137,7 @@ public record Job(
             case Import files -> new Import(files.account(), table, files.request());
             case Export export -> export;
             case BulkPut put -> put;
+            case ChangeJob changes -> changes;
         };
         return withWork(filling);
     }
@@ -217,10 +222,22 @@ public record Job(
      * @param sourceTableArn the ARN of the source table
      * @param backup the id of the backup, or null for a restore from continuous backups (PITR)
      * @param hashSeed the source's hash seed, which the new table inherits; 0 if the table gets its own
+     * @param remote null unless the archive is that of another pool or account
      */
     @RecordBuilder
-    public record Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup, int hashSeed)
+    public record Restore(
+            int table,
+            Archive archive,
+            long atMillis,
+            String sourceTableArn,
+            String backup,
+            int hashSeed,
+            RemoteArchive remote)
             implements Work, JobRestoreBuilder.With {
+        /** A restore from an archive of the table's own account. */
+        public Restore(int table, Archive archive, long atMillis, String sourceTableArn, String backup, int hashSeed) {
+            this(table, archive, atMillis, sourceTableArn, backup, hashSeed, null);
+        }
         /** The store need not rewrite items that arrive in key order, and two parts would interleave theirs. */
         @Override
         public boolean runsPartsInTurn() {
@@ -250,5 +267,11 @@ public record Job(
         public Import(int table, String request) {
             this(Account.OWNER, table, request);
         }
+    }
+
+    /** A new job, whose ID consists of its start time and a random number. */
+    public static Job begun(long nowMillis, int random, Work work, int parts) {
+        String id = String.format(Locale.ROOT, "%014d-%08x", nowMillis, random);
+        return new Job(id, work, parts, Collections.emptySortedSet(), Status.RUNNING, nowMillis, 0, Counts.NONE, null);
     }
 }

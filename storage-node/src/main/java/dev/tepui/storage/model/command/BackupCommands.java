@@ -10,7 +10,23 @@ import java.util.List;
 /** Declares the {@link Command}s that manage backups and jobs in the catalogue. */
 public sealed interface BackupCommands permits Command {
     /** A catalogue command for backups and jobs. */
-    sealed interface OfBackups extends CatalogueCommand {}
+    sealed interface OfBackups extends CatalogueCommand
+            permits BeginBackup,
+                    FixBackupTime,
+                    FailBackup,
+                    FinishBackup,
+                    KeepBackups,
+                    RemoveBackup,
+                    MarkBackup,
+                    BeginJob,
+                    FinishPart,
+                    FinishJob,
+                    HoldUpJob,
+                    NoteCrash,
+                    OfBulkPut,
+                    ForgetJobs,
+                    RestartBackups,
+                    UndoCommands.OfChangeJob {}
 
     /**
      * Starts archiving a table for a new backup. Returns {@code Reply.BackupIs}, or is rejected.

@@ -61,6 +61,7 @@ final class BackupsCodec {
             }
             case Command.HoldUpJob(var job, var failure) ->
                 BackupCodec.putFailure(CommandKind.HOLD_UP_JOB.put(out).putString(job), failure);
+            case Command.OfChangeJob ofChanges -> UndoCodec.put(out, ofChanges);
             case Command.OfBulkPut ofBulkPut -> BulkCommandCodec.put(out, ofBulkPut);
             case Command.ForgetJobs(var jobs) -> {
                 CommandKind.FORGET_JOBS.put(out).putStrings(jobs);

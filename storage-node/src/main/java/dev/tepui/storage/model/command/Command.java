@@ -27,6 +27,7 @@ public sealed interface Command
                 DeletionCommands,
                 RegionCommands,
                 MigrationCommands,
+                UndoCommands,
                 ComparisonCommands
         permits DataCommand,
                 CatalogueCommand,

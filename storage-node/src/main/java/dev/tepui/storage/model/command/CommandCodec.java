@@ -57,6 +57,7 @@ public final class CommandCodec {
             case Command.OfJoining ofJoining -> ReplicaJoinCodec.put(out, ofJoining);
             case Command.OfRegions ofRegions -> RegionsCodec.put(out, ofRegions);
             case Command.OfMigration ofMigration -> MigrationCommandCodec.put(out, ofMigration);
+            case Command.OfUndo ofUndo -> UndoCodec.put(out, ofUndo);
             case Command.OfChangeLog ofChangeLog -> ChangeLogCommandCodec.put(out, ofChangeLog);
             case Command.OfExpiry ofExpiry -> ExpiryCommandCodec.put(out, ofExpiry);
             case Command.OfCatalogue ofCatalogue -> CatalogueCommandCodec.put(out, ofCatalogue);
@@ -141,6 +142,7 @@ public final class CommandCodec {
                     STOP_BULK_PUT -> BulkCommandCodec.get(kind, in);
             case GATE_TABLE, MIGRATE_ITEMS, ADVANCE_MIGRATION, CHECKPOINT_MIGRATION ->
                 MigrationCommandCodec.get(kind, in);
+            case WATCH_WRITES, REPAIR_ITEMS, END_UNDO, BEGIN_CHANGE_JOB, REPORT_CHANGE_JOB -> UndoCodec.get(kind, in);
             case BEGIN_STAMPS, REPLACE_REPLICAS -> ReplicaJoinCodec.get(kind, in);
             case REPLICATE_ITEMS, REPLICATE_ITEMS_WITH_ORIGIN, REPEAT_ITEMS, FORGET_STAMPS, RESEND ->
                 RegionsCodec.get(kind, in);
@@ -243,6 +245,7 @@ public final class CommandCodec {
             case Command.OfItem ofItem -> ItemCommandCodec.payloadBytes(ofItem);
             case Command.WriteItems(var writes) -> payloadBytes(writes);
             case Command.BulkPutItems puts -> payloadBytes(puts.writes());
+            case Command.RepairItems repair -> payloadBytes(repair.writes());
             case Command.PrepareTransaction(var transaction, var actions) -> payloadBytes(actions);
             case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> payloadBytes(actions);
             case Command.ReplicateItems replicate -> RegionsCodec.payloadBytes(replicate);

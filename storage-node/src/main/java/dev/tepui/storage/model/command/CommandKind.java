@@ -140,7 +140,12 @@ enum CommandKind {
     LOAD_INDEXES(201),
     FINISH_INDEX_LOAD(202),
     /** The fields of {@link #DELETE_EXPIRED}, then the maximum size of the items as a varint. */
-    DELETE_EXPIRED_UP_TO(203);
+    DELETE_EXPIRED_UP_TO(203),
+    WATCH_WRITES(210),
+    REPAIR_ITEMS(211),
+    END_UNDO(212),
+    BEGIN_CHANGE_JOB(213),
+    REPORT_CHANGE_JOB(214);
 
     private static final CodeTable<CommandKind> CODES = CodeTable.of(CommandKind.class, kind -> kind.code);
 

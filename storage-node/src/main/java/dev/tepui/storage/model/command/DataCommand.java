@@ -15,4 +15,5 @@ public sealed interface DataCommand extends Command
                 DeletionCommands.SetTableAccess,
                 DeletionCommands.DropItems,
                 RegionCommands.OfRegions,
-                MigrationCommands.OfMigratedItems {}
+                MigrationCommands.OfMigratedItems,
+                UndoCommands.OfUndo {}

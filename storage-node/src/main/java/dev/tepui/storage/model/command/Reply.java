@@ -202,4 +202,7 @@ public sealed interface Reply {
             POLICY_NOT_FOUND
         }
     }
+
+    /** The group marks its writes. Every unmarked change belongs to this recovery point, in epoch milliseconds. */
+    record WatchedFrom(long millis) implements Reply {}
 }

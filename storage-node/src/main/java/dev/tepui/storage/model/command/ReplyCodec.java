@@ -78,6 +78,8 @@ final class ReplyCodec {
                 ReplyKind.WRITTEN_ALL.put(out).putList(outcomes, outcome -> out.putBytes(CommandCodec.encode(outcome)));
             }
             case Reply.BulkWritten written -> BulkCommandCodec.put(out, written);
+            case Reply.WatchedFrom(var millis) ->
+                ReplyKind.WATCHED_FROM.put(out).putVarint(millis);
             case Reply.Moved(var group) -> ReplyKind.MOVED.put(out).putInt(group);
             case Reply.SplitAt(var index, var atMillis) ->
                 ReplyKind.SPLIT_AT.put(out).putVarint(index).putVarint(atMillis);
@@ -116,6 +118,7 @@ final class ReplyCodec {
             case BEGAN_TOO_EARLY -> new Reply.BeganTooEarly(in.getVarint());
             case WRITTEN_ALL -> new Reply.WrittenAll(in.getList(source -> CommandCodec.decodeReply(source.getBytes())));
             case BULK_WRITTEN -> BulkCommandCodec.getWritten(in);
+            case WATCHED_FROM -> new Reply.WatchedFrom(in.getVarint());
             case MOVED -> new Reply.Moved(in.getInt());
             case SPLIT_AT -> new Reply.SplitAt(in.getVarint(), in.getVarint());
             case REPLICATED -> RegionsCodec.getReplicated(in);

@@ -33,7 +33,8 @@ enum ReplyKind {
     MOVED(70),
     SPLIT_AT(71),
     REPLICATED(90),
-    BULK_WRITTEN(120);
+    BULK_WRITTEN(120),
+    WATCHED_FROM(210);
 
     private static final CodeTable<ReplyKind> CODES = CodeTable.of(ReplyKind.class, kind -> kind.code);
 

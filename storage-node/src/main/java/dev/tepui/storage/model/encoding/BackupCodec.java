@@ -3,10 +3,13 @@ package dev.tepui.storage.model.encoding;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.BulkPut;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.catalogue.RecoveryWindow;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.changelog.ArchiveGap;
 import dev.tepui.storage.model.changelog.Position;
+import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.pool.GroupLayout;
 import java.util.Collections;
 import java.util.List;
@@ -48,6 +51,14 @@ public final class BackupCodec {
 
     /** From pool version 14. The account precedes the fields of an import. */
     private static final int TENANT_IMPORT = 6;
+
+    /**
+     * From pool version 16. Account · endpoints · certificates · token · hash seed 4 precede the fields of a restore.
+     */
+    private static final int CLONE = 7;
+
+    /** From pool version 16; {@link ChangeJobCodec} has its fields. */
+    private static final int CHANGES = 8;
 
     /** A marker in place of the number of groups. Releases without split support reject it as too large. */
     private static final long SPLIT = 1L << 32;
@@ -214,6 +225,7 @@ public final class BackupCodec {
                         .putInt(table)
                         .putString(request);
             case BulkPut put -> BulkPutCodec.put(out.putByte(BULK_PUT), put);
+            case ChangeJob changes -> ChangeJobCodec.put(out.putByte(CHANGES), changes);
         }
     }
 
@@ -227,12 +239,24 @@ public final class BackupCodec {
             case IMPORT -> new Job.Import(in.getInt(), in.getString());
             case TENANT_IMPORT -> new Job.Import(TenantCodec.getAccount(in), in.getInt(), in.getString());
             case BULK_PUT -> BulkPutCodec.get(in);
+            case CHANGES -> ChangeJobCodec.get(in);
+            case CLONE -> {
+                RemoteArchive remote = new RemoteArchive(
+                        new Account(in.getString()),
+                        in.getList(BinaryReader::getString),
+                        in.getOptionalString(),
+                        in.getString());
+                yield getRestore(in, in.getInt()).withRemote(remote);
+            }
             default -> throw new EncodingException("job of unknown kind " + kind);
         };
     }
 
     private static void putRestore(BinaryWriter out, Job.Restore restore) {
-        if (restore.hashSeed() == 0) {
+        if (restore.remote() instanceof RemoteArchive(var account, var endpoints, var certificates, var token)) {
+            out.putByte(CLONE).putString(account.id()).putStrings(endpoints);
+            out.putOptionalString(certificates).putString(token).putInt(restore.hashSeed());
+        } else if (restore.hashSeed() == 0) {
             out.putByte(RESTORE);
         } else {
             out.putByte(SEEDED_RESTORE).putInt(restore.hashSeed());

@@ -99,7 +99,7 @@ public final class BulkPutCodec {
         return getMap(in, BinaryReader::getString, BinaryReader::getVarint);
     }
 
-    private static <K, V> SortedMap<K, V> getMap(
+    static <K, V> SortedMap<K, V> getMap(
             BinaryReader in, Function<BinaryReader, K> key, Function<BinaryReader, V> value) {
         SortedMap<K, V> map = new TreeMap<>();
         in.getList(each -> Map.entry(key.apply(each), value.apply(each)))

@@ -1,9 +1,12 @@
 package dev.tepui.storage.model.item;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** Hashes and checksums that every JVM supports. */
 public final class Digests {
@@ -44,6 +47,17 @@ public final class Digests {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(algorithm + " is unavailable", impossible);
+        }
+    }
+
+    /** Returns the HMAC-SHA256 of some bytes. The key must not be empty. */
+    public static byte[] hmacSha256(byte[] key, byte[] content) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(content);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("the JVM does not support HMAC with SHA-256", impossible);
         }
     }
 }

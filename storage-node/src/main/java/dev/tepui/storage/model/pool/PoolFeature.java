@@ -18,7 +18,11 @@ public enum PoolFeature {
     /** Restores, imports and new global indexes are loaded in sorted runs. */
     SORTED_LOADS,
     /** A log entry that deletes expired items is limited by their size, so it can list many. */
-    LARGE_SWEEPS;
+    LARGE_SWEEPS,
+    /** Jobs can inspect and undo a table's changes. */
+    CHANGE_JOBS,
+    /** A table can be restored from the archive of another pool or account. */
+    CLONES;
 
     /** A literal, because a transition of an old log must keep its result when a later release adds a version. */
     private static final int SINCE = 16;

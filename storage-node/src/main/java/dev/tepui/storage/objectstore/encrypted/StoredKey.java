@@ -3,11 +3,6 @@ package dev.tepui.storage.objectstore.encrypted;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.model.item.Digests;
 import dev.tepui.storage.objectstore.ObjectStore;
-import dev.tepui.storage.objectstore.ObjectStoreException;
-import dev.tepui.storage.objectstore.ObjectStoreException.Kind;
-import dev.tepui.storage.task.FailureReason;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,14 +49,6 @@ record StoredKey(ObjectStore store, String name, List<String> objects) {
 
     /** Returns the key with the wrappings of all its objects; see {@link KeyRing#mergeShared}. */
     byte[] read() {
-        return KeyRing.mergeShared(objects.stream().map(this::read).toList());
-    }
-
-    private byte[] read(String object) {
-        try (InputStream content = store.get(object)) {
-            return content.readAllBytes();
-        } catch (IOException e) {
-            throw new ObjectStoreException(Kind.UNAVAILABLE, "cannot read " + object + ": " + FailureReason.of(e), e);
-        }
+        return KeyRing.mergeShared(objects.stream().map(store::read).toList());
     }
 }

@@ -3,6 +3,7 @@ package dev.tepui.storage.api.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tepui.storage.api.operation.Call;
+import dev.tepui.storage.feature.undo.UndoFeature;
 import dev.tepui.storage.model.policy.ConditionKey;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.node.Features;
@@ -89,9 +90,10 @@ class RequestConditionKeysTest {
                 .map(line -> line.split(" ")[0])
                 .toList();
 
-        // The plans of a bulk put are submitted by its job; see BulkPutFaultsTest.
+        // The plans of a bulk put are submitted by its job; see BulkPutFaultsTest. UndoTest covers the others.
         assertThat(Features.operationNames().stream().filter(new RequiredPermissions("us-east-1")::hasPlans))
-                .filteredOn(operation -> !operation.equals("StartBulkPutItems"))
+                .filteredOn(
+                        operation -> !operation.equals("StartBulkPutItems") && !UndoFeature.NAMES.contains(operation))
                 .hasSize(15)
                 .isSubsetOf(examples);
     }

@@ -78,7 +78,9 @@ class RestoreJobTest {
     private final JobScheduler jobs = new JobScheduler(
             new JobScheduler.Parts(
                     pool, pool::current, led::contains, FakePoolTime.of(pool::nowMillis), runner, () -> false),
-            Map.of(Job.Restore.class, new RestoreJob(pool, runner, pool::current, stores(), MemoryScratch::new)));
+            Map.of(
+                    Job.Restore.class,
+                    new RestoreJob(pool, runner, pool::current, stores(), remote -> stores(), MemoryScratch::new)));
 
     @AfterEach
     void stop() {

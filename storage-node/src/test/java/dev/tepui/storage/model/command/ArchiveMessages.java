@@ -28,6 +28,7 @@ final class ArchiveMessages {
         PolicyMessages.add(all);
         ReplicaJoinMessages.add(all);
         RegionMessages.add(all);
+        UndoMessages.add(all);
         RestoreMessages.add(all);
         DeletionMessages.add(all);
         VectorMessages.add(all);

@@ -7,6 +7,7 @@ import dev.tepui.storage.feature.sink.consumer.Poster;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.vector.HnswFiles;
 import dev.tepui.storage.group.vector.VectorMemory;
+import dev.tepui.storage.model.catalogue.RemoteArchive;
 import dev.tepui.storage.model.identity.ExternalCredentials;
 import dev.tepui.storage.mounted.tls.NodeTls;
 import dev.tepui.storage.node.Adapters;
@@ -116,6 +117,11 @@ final class SimulatedAdapters implements Adapters, Network {
     @Override
     public ObjectStores openObjectStores() {
         return world.buckets.connect(member.pool().region());
+    }
+
+    @Override
+    public ObjectStores openArchive(RemoteArchive archive) {
+        throw new UnsupportedOperationException("clones are not simulated");
     }
 
     @Override

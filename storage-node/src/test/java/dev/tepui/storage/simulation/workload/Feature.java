@@ -34,7 +34,8 @@ public enum Feature {
     MEMBER_CHANGES(MemberChanges::new),
     ACCOUNTS(Neighbours::new),
     CACHE(CachedReads::new),
-    UNDONE_DELETIONS(UndoneDeletions::new);
+    UNDONE_DELETIONS(UndoneDeletions::new),
+    UNDOS(Undos::new);
 
     private final Function<Scenario, Workload> workload;
 

@@ -4,6 +4,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.Table;
@@ -56,6 +57,7 @@ final class ArchiveReferences {
     static Archive archive(Job.Work work) {
         return switch (work) {
             case Job.Restore restore -> restore.archive();
+            case ChangeJob changes -> changes.archive();
             case Job.Export export -> export.archive();
             case Job.Import none -> null;
             case BulkPut none -> null;
@@ -89,6 +91,7 @@ final class ArchiveReferences {
     private static long earliestRecoveryPoint(Job.Work work) {
         return switch (work) {
             case Job.Restore restore -> restore.atMillis();
+            case ChangeJob changes -> changes.fromMillis();
             case Job.Export export -> export.fromMillis() > 0 ? export.fromMillis() : export.toMillis();
             case Job.Import none -> Long.MAX_VALUE;
             case BulkPut none -> Long.MAX_VALUE;

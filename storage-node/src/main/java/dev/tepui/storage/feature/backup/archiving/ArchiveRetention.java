@@ -1,10 +1,12 @@
 package dev.tepui.storage.feature.backup.archiving;
 
+import dev.tepui.storage.feature.backup.file.ArchiveFile;
 import dev.tepui.storage.feature.backup.file.ArchiveWriter;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.model.table.ContinuousBackups;
 import dev.tepui.storage.model.table.Table;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -54,7 +56,12 @@ final class ArchiveRetention {
             long read = ArchiveReferences.earliestRecoveryPointInUse(
                     catalogue, parts.archive(table, archived.archive(), layout));
             long earliest = table.continuousBackups().earliestMillis(now.getAsLong());
-            writer.delete(writer.obsolete(layout, Math.min(read, earliest - MARGIN_MILLIS)));
+            List<ArchiveFile> obsolete = writer.obsolete(layout, Math.min(read, earliest - MARGIN_MILLIS));
+            writer.delete(obsolete);
+            if (!obsolete.isEmpty()) {
+                // The listing updates the archive's size.
+                writer.files();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.tepui.storage.feature.backup.archiving;
 
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableArchive;
@@ -11,7 +12,7 @@ import java.util.List;
  * A table and one of the archives to which it is copied.
  *
  * @param archive the archive's name
- * @param awaitedMillis the latest recovery point that a running export or a stopping member needs; 0 if there is none
+ * @param awaitedMillis the latest recovery point that a running job or a stopping member needs; 0 if there is none
  * @param failedJobMillis when a job last found the archive damaged; 0 if none has
  */
 record ArchivedTable(Table table, String archive, long awaitedMillis, long failedJobMillis) {
@@ -44,6 +45,8 @@ record ArchivedTable(Table table, String archive, long awaitedMillis, long faile
                 failed = Math.max(failed, job.endedAtMillis());
             } else if (job.status() == Job.Status.RUNNING && job.work() instanceof Job.Export export) {
                 awaited = Math.max(awaited, export.toMillis());
+            } else if (job.status() == Job.Status.RUNNING && job.work() instanceof ChangeJob changes) {
+                awaited = Math.max(awaited, changes.awaitedMillis());
             }
         }
         return new ArchivedTable(table, name, awaited, failed);

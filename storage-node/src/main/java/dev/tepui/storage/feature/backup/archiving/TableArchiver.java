@@ -49,6 +49,7 @@ final class TableArchiver {
     private final ArchiveFailureReporter checkFailures;
     private final ArchiveRetention retention;
     private final GapDetector gaps;
+    private final Runnable endTracking;
     private volatile ArchivedTable archived;
     private volatile boolean closed;
 
@@ -74,6 +75,9 @@ final class TableArchiver {
         this.checkFailures = new ArchiveFailureReporter(parts, group);
         this.retention = new ArchiveRetention(parts, writer);
         this.gaps = new GapDetector(parts, group);
+        this.endTracking = archived.isContinuous()
+                ? parts.observer().track(archived.table().name(), group.group(), writer::bytes)
+                : () -> {};
         this.copiedAtMillis = parts.scheduler().nowMillis();
     }
 
@@ -93,6 +97,7 @@ final class TableArchiver {
     /** Called when the archive is no longer needed or another node leads the group. */
     void close() {
         closed = true;
+        endTracking.run();
     }
 
     long dueAtMillis() {

@@ -1,8 +1,11 @@
 package dev.tepui.storage.feature.backup.file;
 
 import dev.tepui.storage.model.catalogue.Archive;
+import dev.tepui.storage.model.changelog.Change;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.objectstore.ObjectStore;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads a group's part of an archive. Memory use is independent of the table's size and write volume, because a full
@@ -33,14 +36,7 @@ public final class ArchiveReader {
      *     reported {@link Archive#ends}
      */
     public ArchiveCursor<ArchivedItem> items(Archive archive, int group, long atMillis) {
-        ItemHistory history = new ItemHistory(store, archive, group, range, scratch);
-        try {
-            history.sort(atMillis, atMillis);
-            return history.items();
-        } catch (RuntimeException failure) {
-            history.close();
-            throw failure;
-        }
+        return open(archive, group, atMillis, history -> history.items(atMillis, archive.hasUndoLog()));
     }
 
     /**
@@ -51,10 +47,25 @@ public final class ArchiveReader {
      * @param toMillis as in {@link #items}
      */
     public ArchiveCursor<NetChange> changes(Archive archive, int group, long fromMillis, long toMillis) {
-        ItemHistory history = new ItemHistory(store, archive, group, range, scratch);
+        return changes(archive, group, fromMillis, toMillis, toMillis);
+    }
+
+    /** The same changes, each of which also reports whether its item has changed again before {@code untilMillis}. */
+    public ArchiveCursor<NetChange> changes(
+            Archive archive, int group, long fromMillis, long toMillis, long untilMillis) {
+        return open(archive, group, fromMillis, history -> history.changes(fromMillis, toMillis, untilMillis));
+    }
+
+    /** Visits every change between two points in time, newest first. It reads no full copy. */
+    public void visitBackwards(Archive archive, int group, long fromMillis, long toMillis, Consumer<Change> visitor) {
+        new ChangeFiles(store, archive, group, range, fromMillis).visitBackwards(toMillis, visitor);
+    }
+
+    private <T> ArchiveCursor<T> open(
+            Archive archive, int group, long fromMillis, Function<ItemHistory, ArchiveCursor<T>> read) {
+        ItemHistory history = new ItemHistory(new ChangeFiles(store, archive, group, range, fromMillis), scratch);
         try {
-            history.sort(fromMillis, toMillis);
-            return history.changes();
+            return read.apply(history);
         } catch (RuntimeException failure) {
             history.close();
             throw failure;

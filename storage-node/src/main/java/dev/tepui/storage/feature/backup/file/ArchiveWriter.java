@@ -9,6 +9,7 @@ import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.pool.GroupLayout;
 import dev.tepui.storage.objectstore.ObjectStore;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -17,17 +18,17 @@ import java.util.UUID;
  * throws {@link dev.tepui.storage.objectstore.ObjectStoreException} on failure.
  */
 public final class ArchiveWriter {
-    private final ObjectStore store;
+    private final MeasuredStore store;
     private final Archive archive;
     private final int group;
     private final GroupDirectory directory;
 
     /** Creates a writer for a group of the pool that owns the archive. */
     public ArchiveWriter(ObjectStore store, Archive archive, int group) {
-        this.store = store;
+        this.store = new MeasuredStore(store, FileNames.directory(archive, group));
         this.archive = archive;
         this.group = group;
-        this.directory = new GroupDirectory(store, archive, group);
+        this.directory = new GroupDirectory(this.store, archive, group);
     }
 
     /**
@@ -58,6 +59,11 @@ public final class ArchiveWriter {
         BinaryWriter out = new BinaryWriter(1 << 16);
         out.putList(written, change -> ChangeCodec.put(out, archived(change)));
         directory.write(new ArchiveFile.Changes(after, upTo, lastMillis), out);
+    }
+
+    /** The size of the group's files; empty until they have been listed. Does not block. */
+    public OptionalLong bytes() {
+        return store.bytes();
     }
 
     /** The files that the group has written so far. */

@@ -7,6 +7,9 @@ import dev.tepui.storage.model.item.Bytes;
 
 /** Iterates in order over the items of a full copy that fall in a key range, and verifies that none is missing. */
 final class CopiedItems {
+    /** A seek reads several objects, so it pays only if it skips at least this many. */
+    private static final int SKIPPED_OBJECTS_MIN = 16;
+
     private final GroupDirectory directory;
     private final ArchiveFile.Copy copy;
     private final KeyCodec.Range range;
@@ -35,7 +38,7 @@ final class CopiedItems {
     ArchivedItem next() {
         ArchivedItem item = read();
         if (read == 1 && isBefore(item)) {
-            seekToRange();
+            seek(range.from());
         }
         while (isBefore(item)) {
             item = read();
@@ -47,19 +50,27 @@ final class CopiedItems {
         return item != null && item.position().compareTo(range.from()) < 0;
     }
 
-    /**
-     * Seeks to the last object that starts at or before the range, because the copy may cover far more than the range.
-     */
-    private void seekToRange() {
-        int first = 0;
+    /** May skip items before a position. Hashes are distributed evenly, so they show how many objects lie between. */
+    void skipTowards(Bytes position) {
+        long hashes = KeyCodec.hashOf(range.to()) - KeyCodec.hashOf(range.from()) + 1L;
+        if (last != null
+                && (long) objects * (KeyCodec.hashOf(position) - KeyCodec.hashOf(last))
+                        >= SKIPPED_OBJECTS_MIN * hashes) {
+            seek(position);
+        }
+    }
+
+    /** Seeks to the last object that starts at or before a position, unless that is the current one. */
+    private void seek(Bytes position) {
+        int first = opened - 1;
         int end = objects;
         while (end - first > 1) {
             int middle = (first + end) >>> 1;
-            boolean isAfter = new Bytes(open(middle).getBytes()).compareTo(range.from()) > 0;
+            boolean isAfter = new Bytes(open(middle).getBytes()).compareTo(position) > 0;
             first = isAfter ? first : middle;
             end = isAfter ? middle : end;
         }
-        if (first > 0) {
+        if (first >= opened) {
             opened = first;
             content = new BinaryReader(new byte[0]);
             // The number of skipped items is unknown.

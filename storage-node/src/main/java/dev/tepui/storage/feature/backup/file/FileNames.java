@@ -37,12 +37,17 @@ final class FileNames {
     static String of(ArchiveFile file) {
         return switch (file) {
             case ArchiveFile.Copy(var from, var attempt, var firstMillis) ->
-                "copies/" + text(from) + "-" + attempt + "-" + text(firstMillis);
+                prefixOfCopy(from, attempt) + text(firstMillis);
             case ArchiveFile.Items(var from, var attempt, var number) ->
                 "items/" + text(from) + "-" + attempt + "/" + String.format(Locale.ROOT, "%08d", number);
             case ArchiveFile.Changes(var after, var upTo, var lastMillis) ->
                 "changes/" + text(after) + "-" + text(upTo) + "-" + text(lastMillis);
         };
+    }
+
+    /** The name of a full copy without its time. */
+    static String prefixOfCopy(Position from, String attempt) {
+        return "copies/" + text(from) + "-" + attempt + "-";
     }
 
     /** Parses a file name; returns null if it is not the name of an archive file. */

@@ -5,9 +5,6 @@ import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStoreException;
-import dev.tepui.storage.task.FailureReason;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,14 +29,11 @@ record GroupDirectory(ObjectStore store, String path) {
             throw new ObjectStoreException(
                     ObjectStoreException.Kind.UNAVAILABLE, "interrupted before accessing " + name, null);
         }
-        try (InputStream in = store.get(name)) {
-            return FileCodec.decode(name, in.readAllBytes());
+        try {
+            return FileCodec.decode(name, store.read(name));
         } catch (ObjectStoreException e) {
             // The caller has already seen this object or another part of the same copy, so its absence is damage.
             throw e.kind() == ObjectStoreException.Kind.NO_SUCH_OBJECT ? damaged(file, "it is missing") : e;
-        } catch (IOException e) {
-            throw new ObjectStoreException(
-                    ObjectStoreException.Kind.UNAVAILABLE, "cannot read " + name + ": " + FailureReason.of(e), e);
         }
     }
 

@@ -3,19 +3,15 @@ package dev.tepui.storage.feature.backup.file;
 import dev.tepui.storage.group.store.Cursor;
 import dev.tepui.storage.group.store.Family;
 import dev.tepui.storage.group.store.WriteBatch;
-import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.changelog.Change;
-import dev.tepui.storage.model.changelog.Position;
 import dev.tepui.storage.model.encoding.BinaryReader;
 import dev.tepui.storage.model.encoding.BinaryWriter;
-import dev.tepui.storage.model.encoding.ChangeCodec;
-import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.model.encoding.KeyCodec;
 import dev.tepui.storage.model.item.Bytes;
-import dev.tepui.storage.model.pool.GroupLayout;
-import dev.tepui.storage.objectstore.ObjectStore;
-import java.time.Instant;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reconstructs a group's items at one point in time, and their net changes up to a second one. Some files may belong to
@@ -33,85 +29,22 @@ final class ItemHistory implements AutoCloseable {
     static final KeyCodec.Range ALL = KeyCodec.hashes(0, 0xFFFF);
     private static final int BATCH_BYTES = 1 << 20;
 
-    private final GroupLineage lineage;
-    private final List<Position> ends;
-    private final boolean hasUndoLog;
-    private final int group;
-    private final KeyCodec.Range range;
+    /** The scratch space's families, for the last change of each item before, in and after the period. */
+    private static final Family BEFORE = Family.ITEMS;
+
+    private static final Family WITHIN = Family.CHANGES;
+    private static final Family AFTER = Family.EXPIRY;
+
+    private final ChangeFiles files;
+    private final CopiedItems copied;
     private final ScratchSpace scratch;
-    private CopiedItems copied;
     private WriteBatch batch = new WriteBatch();
     private int batchBytes;
 
-    ItemHistory(ObjectStore store, Archive archive, int group, KeyCodec.Range wanted, ScratchSpace.Factory scratch) {
-        this.lineage = new GroupLineage(store, archive);
-        GroupLayout layout = archive.layout();
-        this.ends = archive.ends();
-        this.hasUndoLog = archive.hasUndoLog();
-        this.group = group;
-        this.range = wanted.intersection(KeyCodec.hashes(layout.firstHash(group), layout.lastHash(group)));
+    ItemHistory(ChangeFiles files, ScratchSpace.Factory scratch) {
+        this.files = files;
+        this.copied = files.copy();
         this.scratch = scratch.open();
-    }
-
-    /** Reads and sorts the changes before each of the two points in time. */
-    void sort(long fromMillis, long toMillis) {
-        List<GroupLineage.Stage> stages = lineage.of(group, fromMillis);
-        if (stages.isEmpty()) {
-            throw lineage.directory(group)
-                    .damaged("no full copy is usable for the recovery point " + Instant.ofEpochMilli(fromMillis));
-        }
-        ChangeChain chain = ChangeChain.of(stages, ends, hasUndoLog ? ChangeChain.ALL : toMillis);
-        ChangeChain.Missing missing = chain.missing();
-        if (missing != null) {
-            throw lineage.directory(missing.group())
-                    .damaged("the changes from log index " + missing.after().index() + " to "
-                            + missing.upTo().index() + " are missing, and the recovery point "
-                            + Instant.ofEpochMilli(toMillis) + " needs them");
-        }
-        GroupLineage.Stage first = stages.getFirst();
-        copied = new CopiedItems(lineage.directory(first.group()), first.copy(), range);
-        for (ChangeChain.Link link : ChangeChain.of(stages, ends, toMillis).links()) {
-            for (Change change : read(link)) {
-                if (change.afterMillis() < toMillis) {
-                    put(change.afterMillis() < fromMillis ? Family.ITEMS : Family.CHANGES, change, change.newItem());
-                }
-            }
-        }
-        if (hasUndoLog) {
-            for (ChangeChain.Link link : chain.links().reversed()) {
-                for (Change change : read(link).reversed()) {
-                    if (change.afterMillis() >= fromMillis) {
-                        put(Family.ITEMS, change, change.oldItem());
-                    }
-                }
-            }
-        }
-        flush();
-    }
-
-    /** Returns the changes of a link that concern the range, in order. A file holds a few MiB. */
-    private List<Change> read(ChangeChain.Link link) {
-        GroupDirectory directory = lineage.directory(link.stage().group());
-        BinaryReader content = directory.read(link.file());
-        try {
-            List<Change> changes = content.getList(ChangeCodec::get);
-            content.expectEnd();
-            return changes.stream()
-                    .filter(change -> change.position().isAfter(link.after())
-                            && !change.position().isAfter(link.stage().upTo()))
-                    .filter(change -> isInRange(positionOf(change)))
-                    .toList();
-        } catch (EncodingException e) {
-            throw directory.damaged(link.file(), e.getMessage());
-        }
-    }
-
-    private boolean isInRange(Bytes position) {
-        return position.compareTo(range.from()) >= 0 && position.compareTo(range.to()) < 0;
-    }
-
-    private static Bytes positionOf(Change change) {
-        return new KeyCodec.Key(change.hash(), change.key()).position();
     }
 
     private void put(Family family, Change change, Bytes itemOrNull) {
@@ -119,7 +52,7 @@ final class ItemHistory implements AutoCloseable {
                 .putLong(change.atMillis())
                 .putOptional(itemOrNull)
                 .toByteArray();
-        batch.put(family, positionOf(change).array(), value);
+        batch.put(family, ChangeFiles.positionOf(change).array(), value);
         batchBytes += change.key().array().length + value.length;
         if (batchBytes >= BATCH_BYTES) {
             flush();
@@ -134,13 +67,56 @@ final class ItemHistory implements AutoCloseable {
         batchBytes = 0;
     }
 
-    /** Returns the items at the first point in time. */
-    ArchiveCursor<ArchivedItem> items() {
+    /** Sorts the changes, and returns the items at a point in time. */
+    ArchiveCursor<ArchivedItem> items(long atMillis, boolean hasUndoLog) {
+        List<ChangeChain.Link> undone = hasUndoLog ? files.upTo(ChangeChain.ALL) : List.of();
+        for (ChangeChain.Link link : files.upTo(atMillis)) {
+            for (Change change : files.read(link)) {
+                if (change.afterMillis() < atMillis) {
+                    put(BEFORE, change, change.newItem());
+                }
+            }
+        }
+        for (ChangeChain.Link link : undone.reversed()) {
+            for (Change change : files.read(link).reversed()) {
+                if (change.afterMillis() >= atMillis) {
+                    put(BEFORE, change, change.oldItem());
+                }
+            }
+        }
+        flush();
         return new Items();
     }
 
-    /** Returns the net changes between the two points in time. */
-    ArchiveCursor<NetChange> changes() {
+    /**
+     * Returns the net changes in a period. Of the earlier changes, it sorts only those of the items that it returns.
+     */
+    ArchiveCursor<NetChange> changes(long fromMillis, long toMillis, long untilMillis) {
+        Set<ChangeChain.Link> earlier = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<ChangeChain.Link> links = files.upTo(untilMillis);
+        for (ChangeChain.Link link : links) {
+            for (Change change : files.read(link)) {
+                if (change.afterMillis() < fromMillis) {
+                    earlier.add(link);
+                } else if (change.afterMillis() < toMillis) {
+                    put(WITHIN, change, change.newItem());
+                } else if (change.afterMillis() < untilMillis) {
+                    put(AFTER, change, null);
+                }
+            }
+        }
+        flush();
+        links.stream()
+                .filter(earlier::contains)
+                .flatMap(link -> files.read(link).stream())
+                .filter(change -> change.afterMillis() < fromMillis
+                        && scratch.store()
+                                        .get(
+                                                WITHIN,
+                                                ChangeFiles.positionOf(change).array())
+                                != null)
+                .forEach(change -> put(BEFORE, change, change.newItem()));
+        flush();
         return new Changes();
     }
 
@@ -163,7 +139,7 @@ final class ItemHistory implements AutoCloseable {
     /** Merges the items of the full copy with the changes; a change replaces the copied item. */
     private final class Items implements ArchiveCursor<ArchivedItem> {
         private final Cursor changes =
-                scratch.store().scan(Family.ITEMS, ALL.from().array(), ALL.to().array(), true);
+                scratch.store().scan(BEFORE, ALL.from().array(), ALL.to().array(), true);
         private LastChange change = LastChange.next(changes);
         private ArchivedItem item = copied.next();
 
@@ -196,20 +172,25 @@ final class ItemHistory implements AutoCloseable {
     /** Joins the items at the first point in time with the later changes. */
     private final class Changes implements ArchiveCursor<NetChange> {
         private final Items items = new Items();
-        private final Cursor changes = scratch.store()
-                .scan(Family.CHANGES, ALL.from().array(), ALL.to().array(), true);
+        private final Cursor changes =
+                scratch.store().scan(WITHIN, ALL.from().array(), ALL.to().array(), true);
         private ArchivedItem item = items.next();
 
         @Override
         public NetChange next() {
             for (LastChange change = LastChange.next(changes); change != null; change = LastChange.next(changes)) {
+                copied.skipTowards(change.position());
                 while (item != null && item.position().compareTo(change.position()) < 0) {
                     item = items.next();
                 }
                 boolean wasThere = item != null && item.position().equals(change.position());
                 if (wasThere || change.item() != null) {
                     return new NetChange(
-                            change.position(), wasThere ? item.item() : null, change.item(), change.atMillis());
+                            change.position(),
+                            wasThere ? item.item() : null,
+                            change.item(),
+                            change.atMillis(),
+                            scratch.store().get(AFTER, change.position().array()) != null);
                 }
             }
             return null;

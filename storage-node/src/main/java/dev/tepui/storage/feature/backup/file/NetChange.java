@@ -9,5 +9,6 @@ import dev.tepui.storage.model.item.Bytes;
  * @param before the item at the first point in time, in the value encoding; null if it did not exist
  * @param after the item at the second point in time; null if it did not exist
  * @param atMillis the time of its last write before the second point in time, in epoch milliseconds by a node's clock
+ * @param isSuperseded whether it has changed again after the second point in time, as far as the reader has checked
  */
-public record NetChange(Bytes position, Bytes before, Bytes after, long atMillis) {}
+public record NetChange(Bytes position, Bytes before, Bytes after, long atMillis, boolean isSuperseded) {}

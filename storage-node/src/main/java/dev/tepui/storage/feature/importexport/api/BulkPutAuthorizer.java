@@ -14,12 +14,15 @@ import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.feature.importexport.bulk.BulkPutAccess;
 import dev.tepui.storage.feature.importexport.bulk.BulkPutRequest;
 import dev.tepui.storage.model.catalogue.BulkPut;
+import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.pool.request.capacity.TableCapacities;
+import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -30,17 +33,25 @@ import java.util.concurrent.CompletionStage;
 public record BulkPutAuthorizer(AccessGate gate, ApiModel model) implements BulkPutAccess {
     @Override
     public CompletionStage<RecordCheck> authorize(BulkPut job, Table table) {
-        Structure request = BulkPutRequest.storedIn(job, model);
-        byte[] body = job.request().getBytes(StandardCharsets.UTF_8);
+        return authorize(BulkPutRequest.OPERATION, job.request(), job.caller(), table, List.of());
+    }
+
+    /**
+     * Like {@link #authorize(BulkPut, Table)}, for the stored request of any operation.
+     *
+     * @param reads the plans that the job executes apart from its writes
+     */
+    public CompletionStage<RecordCheck> authorize(
+            String operation, String json, Bytes caller, Table table, List<ItemPlan> reads) {
+        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        Structure request = RequestReader.read(model.input(operation), body);
         Call call = new Call(
-                StoredCallers.decode(job.caller()),
-                request,
-                body,
-                ReadMemoryAllowance.UNLIMITED,
-                TableUsageObserver.NONE);
-        String name = BulkPutRequest.OPERATION;
-        return gate.reauthorize(call, new Operations.Entry(name, model.target(name), request.shape(), null, null))
-                .thenApply(plans -> plans == null ? null : recordCheck(plans, table));
+                StoredCallers.decode(caller), request, body, ReadMemoryAllowance.UNLIMITED, TableUsageObserver.NONE);
+        return gate.reauthorize(
+                        call, new Operations.Entry(operation, model.target(operation), request.shape(), null, null))
+                .thenCompose(plans -> plans == null
+                        ? CompletableFuture.completedFuture(null)
+                        : plans.authorize(reads).thenApply(permitted -> recordCheck(plans, table)));
     }
 
     private static RecordCheck recordCheck(PlanAuthorizer plans, Table table) {

@@ -22,7 +22,6 @@ import dev.tepui.storage.wire.shape.ApiModel;
 import dev.tepui.storage.wire.shape.Structure;
 import dev.tepui.storage.wire.shape.TableArn;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,7 +52,7 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
             case Job.Export export -> read("ExportTableToPointInTime", export.request());
             case Job.Import files -> read("ImportTable", files.request());
             case BulkPut put -> BulkPutRequest.storedIn(put, model);
-            case Job.Restore ignored -> throw new IllegalArgumentException("a restore has no request: " + job.id());
+            default -> throw new IllegalArgumentException("not an import or export: " + job.id());
         };
     }
 
@@ -126,10 +125,7 @@ record ImportExportJobs(Tables tables, Backups backups, ApiModel model, String r
         if (obstacle != null) {
             throw ApiErrorMapper.of(new Reply.Rejected(Reply.Rejected.Kind.BACKUPS_UNAVAILABLE, obstacle));
         }
-        long now = now();
-        String id = String.format("%014d-%08x", now, backups.random().getAsInt());
-        Job job = new Job(
-                id, work, parts, Collections.emptySortedSet(), Job.Status.RUNNING, now, 0, Job.Counts.NONE, null);
+        Job job = Job.begun(now(), backups.random().getAsInt(), work, parts);
         return backups.groups().write(Replica.CATALOGUE, new Command.BeginJob(job, null), call.attempt("begin"));
     }
 

@@ -19,7 +19,6 @@ import dev.tepui.storage.pool.control.catalogue.Tables;
 import dev.tepui.storage.wire.error.ApiError;
 import dev.tepui.storage.wire.shape.Structure;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -81,11 +80,8 @@ public record StartBulkPutItems(Tables tables, Backups backups, BulkDescription 
                 request.json(),
                 StoredCallers.encode(call.caller()),
                 BulkProgress.NONE);
-        long now = now();
-        String id = String.format("%014d-%08x", now, backups.random().getAsInt());
-        int parts = backups.groups().count();
-        Job job = new Job(
-                id, put, parts, Collections.emptySortedSet(), Job.Status.RUNNING, now, 0, Job.Counts.NONE, null);
+        Job job = Job.begun(
+                now(), backups.random().getAsInt(), put, backups.groups().count());
         return backups.groups()
                 .write(Replica.CATALOGUE, new Command.BeginBulkPut(job), call.attempt("begin"))
                 .thenApply(reply -> {

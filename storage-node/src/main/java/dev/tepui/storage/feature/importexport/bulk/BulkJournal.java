@@ -7,9 +7,6 @@ import dev.tepui.storage.model.encoding.EncodingException;
 import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.objectstore.ObjectStores;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -114,15 +111,11 @@ public record BulkJournal(ObjectStore store, String pool, String job) {
     }
 
     private BinaryReader read(String name) {
-        try (InputStream file = store.get(name)) {
-            BinaryReader in = new BinaryReader(file.readAllBytes());
-            int version = in.getByte();
-            if (version != VERSION) {
-                throw new EncodingException("working file of a bulk put of unknown version " + version);
-            }
-            return in;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + name, e);
+        BinaryReader in = new BinaryReader(store.read(name));
+        int version = in.getByte();
+        if (version != VERSION) {
+            throw new EncodingException("working file of a bulk put of unknown version " + version);
         }
+        return in;
     }
 }

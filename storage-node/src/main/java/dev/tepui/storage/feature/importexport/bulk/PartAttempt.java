@@ -1,5 +1,6 @@
 package dev.tepui.storage.feature.importexport.bulk;
 
+import dev.tepui.storage.background.job.JobCommands;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.runner.ItemLoader;
 import dev.tepui.storage.background.runner.LoadWindow;

@@ -6,11 +6,6 @@ import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.table.Table;
-import dev.tepui.storage.task.FailureReason;
-import dev.tepui.storage.task.OperationalException;
-import dev.tepui.storage.wire.error.ApiError;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 
 /** The table of a bulk put as one attempt sees it: its latest definition, and the permission to write to it. */
 final class TargetTable {
@@ -59,26 +54,13 @@ final class TargetTable {
 
     /** Fails the job if its client has lost a permission. */
     void authorize() throws InterruptedException {
-        recordCheck = await(parts.access().authorize(job, table()));
+        recordCheck = BulkPutAccess.await(parts.access().authorize(job, table()));
     }
 
     /** Fails the job if a policy denies the record. */
     void authorize(Command.PutItem put) throws InterruptedException {
         if (recordCheck != null) {
-            await(recordCheck.authorize(put));
-        }
-    }
-
-    private static <T> T await(CompletionStage<T> decision) throws InterruptedException {
-        try {
-            return decision.toCompletableFuture().get();
-        } catch (ExecutionException failure) {
-            Throwable cause = failure.getCause();
-            if (cause instanceof ApiError denied && denied.type().isAccessError()) {
-                throw new JobFailedException("DynamoDBAccessDeniedException", denied.getMessage(), null);
-            }
-            String reason = cause instanceof ApiError ? cause.getMessage() : FailureReason.of(cause);
-            throw new OperationalException("cannot check the job's permissions: " + reason, cause);
+            BulkPutAccess.await(recordCheck.authorize(put));
         }
     }
 }

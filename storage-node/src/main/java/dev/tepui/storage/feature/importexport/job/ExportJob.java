@@ -33,9 +33,6 @@ import dev.tepui.storage.task.Pacer;
 import dev.tepui.storage.wire.json.RequestReader;
 import dev.tepui.storage.wire.shape.Shape;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -228,7 +225,7 @@ record ExportJob(
                     .array();
             stores.ofPool().putOnce(name, now);
         }
-        return ByteBuffer.wrap(readNote(name)).getLong();
+        return ByteBuffer.wrap(stores.ofPool().read(name)).getLong();
     }
 
     private static void putManifest(ObjectStore bucket, String name, byte[] manifest) {
@@ -247,17 +244,9 @@ record ExportJob(
     private byte[] readFileLists(Job job) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int part = 0; part < job.parts(); part++) {
-            all.writeBytes(readNote(notes(job) + part));
+            all.writeBytes(stores.ofPool().read(notes(job) + part));
         }
         return all.toByteArray();
-    }
-
-    private byte[] readNote(String name) {
-        try (InputStream note = stores.ofPool().get(name)) {
-            return note.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + name, e);
-        }
     }
 
     /**

@@ -33,6 +33,7 @@ public record BackupsTransition(CatalogueRecords records, JobsTransition jobs) {
             case Command.HoldUpJob hold -> jobs.holdUp(hold, step);
             case Command.NoteCrash crash -> jobs.noteCrash(crash, step);
             case Command.OfBulkPut ofBulkPut -> jobs.apply(ofBulkPut, stored, step);
+            case Command.OfChangeJob ofChanges -> jobs.apply(ofChanges, stored, step);
             case Command.ForgetJobs forget -> jobs.forget(forget, step);
         };
     }

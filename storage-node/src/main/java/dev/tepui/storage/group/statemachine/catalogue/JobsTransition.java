@@ -5,6 +5,7 @@ import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Backup;
 import dev.tepui.storage.model.catalogue.BulkPut;
 import dev.tepui.storage.model.catalogue.Catalogue;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
@@ -14,7 +15,7 @@ import dev.tepui.storage.model.table.Table;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Applies the catalogue commands for restore, export, import and bulk put jobs. */
+/** Applies the catalogue commands for jobs. */
 public record JobsTransition(CatalogueRecords records, CatalogueTransition tables) {
     Reply begin(Command.BeginJob begin, ApplyContext step) {
         Job known = records.job(step.before(), begin.job().id());
@@ -97,7 +98,8 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
      */
     private static Archive continuousArchive(Job.Work work) {
         return switch (work) {
-            case Job.Restore restore -> restore.backup() == null ? restore.archive() : null;
+            case Job.Restore restore -> restore.backup() == null && restore.remote() == null ? restore.archive() : null;
+            case ChangeJob changes -> changes.archive();
             case Job.Export export -> export.archive();
             case Job.Import none -> null;
             case BulkPut none -> null;
@@ -105,7 +107,7 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
     }
 
     private static String backupReadBy(Job job) {
-        return job.work() instanceof Job.Restore restore ? restore.backup() : null;
+        return job.work() instanceof Job.Restore restore && restore.remote() == null ? restore.backup() : null;
     }
 
     /** Applies a command for a bulk put. {@code stored} is the whole catalogue before a command that starts one. */
@@ -133,6 +135,36 @@ public record JobsTransition(CatalogueRecords records, CatalogueTransition table
         }
         Reply rejection = BulkPutAdmission.rejection(put, now);
         return rejection == null ? begin(job, step) : rejection;
+    }
+
+    /** {@code stored} is the whole catalogue before the command. */
+    Reply apply(Command.OfChangeJob command, Supplier<Catalogue> stored, ApplyContext step) {
+        return switch (command) {
+            case Command.BeginChangeJob(var job) -> beginChangeJob(job, stored.get(), step);
+            case Command.ReportChangeJob(var id, var part, var progress) ->
+                change(
+                        id,
+                        job -> job.status() == Job.Status.RUNNING && job.work() instanceof ChangeJob work
+                                ? job.withWork(work.with(part, progress))
+                                : job,
+                        step);
+        };
+    }
+
+    private Reply beginChangeJob(Job job, Catalogue now, ApplyContext step) {
+        if (!(job.work() instanceof ChangeJob work)) {
+            return new Reply.Rejected(Kind.VALIDATION, "The job reads no changes: " + job.id());
+        }
+        Job known = records.job(step.before(), job.id());
+        if (known != null) {
+            return new Reply.JobIs(known);
+        }
+        Reply rejection = ChangeJobAdmission.rejection(job, work, now);
+        if (rejection != null) {
+            return rejection;
+        }
+        ChangeJobAdmission.displacedBy(job, now).forEach(id -> records.delete(step.writes(), Entries.JOBS, id));
+        return begin(job.withWork(work.withNumber(step.index())), step);
     }
 
     Reply finishPart(Command.FinishPart finish, ApplyContext step) {

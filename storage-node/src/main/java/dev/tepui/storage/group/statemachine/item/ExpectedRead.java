@@ -26,6 +26,7 @@ public record ExpectedRead(ItemKey key, LocalIndexes indexes) {
                         new ExpectedRead(action.write().key(), action.write().indexes()));
             case Command.WriteItems batch -> batch.writes().forEach(write -> forEach(write, reads));
             case Command.BulkPutItems puts -> puts.writes().forEach(write -> forEach(write, reads));
+            case Command.RepairItems repair -> repair.writes().forEach(write -> forEach(write, reads));
             case Command.PrepareTransaction prepare -> prepare.actions().forEach(action -> forEach(action, reads));
             case Command.CommitTransaction commit -> commit.actions().forEach(action -> forEach(action, reads));
             case Command.ChangeIndex(var index, var source, var upTo, var changes) ->

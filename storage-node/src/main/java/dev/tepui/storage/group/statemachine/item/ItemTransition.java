@@ -118,6 +118,10 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
      * @param change computes the item after the write, or null if there is nothing to write
      */
     private Reply write(ItemWrite write, ApplyContext step, UnaryOperator<ItemVersion> change) {
+        return write(write, step, ItemVersion.of(step.before().get(Family.ITEMS, diskKey(write.key()))), change);
+    }
+
+    private Reply write(ItemWrite write, ApplyContext step, ItemVersion old, UnaryOperator<ItemVersion> change) {
         PointView before = step.before();
         WriteBatch writes = step.writes();
         TableStatistics statistics =
@@ -129,7 +133,7 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         if (statistics.isWriteProtected() && step.cause() != Cause.MIGRATION && !locks.isLocked(before, write.key())) {
             return new Reply.Rejected(Reply.Rejected.Kind.VALIDATION, MigrationGate.WRITE_PROTECTED);
         }
-        ItemVersion old = ItemVersion.of(before.get(Family.ITEMS, diskKey(write.key())));
+
         if (write.condition() != null && !ConditionEvaluator.holds(write.condition(), old.attributes())) {
             return new Reply.ConditionFailed(old.returnedIf(write.returns().itemOnFailure()));
         }
@@ -154,6 +158,9 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
         }
         if (statistics.gate() != null && written != null && step.cause() != Cause.MIGRATION) {
             MigratedItemsTransition.mark(statistics.gate(), write.key(), writes);
+        }
+        if (statistics.marksWrites() && written != null) {
+            new UndoTransition(shard.group()).markWritten(write.key(), writes);
         }
         expiries.record(step, statistics.expiresBy(), write.key(), old, item);
         saveStatistics(
@@ -210,6 +217,7 @@ public record ItemTransition(Shard shard, ChangeTransition changes, ExpiryTransi
                 write(
                         new ItemWrite(key, null, ItemWrite.Returns.NOTHING, sweep.indexes()),
                         one,
+                        item,
                         old -> ItemVersion.NONE);
                 now.add(one.writes());
                 deleted++;

@@ -68,6 +68,7 @@ public record TableAccessTransition(Shard shard, ChangeTransition changes, Expir
                             StoreLayout.statistics(shard.group(), table + 1));
         }
         WrittenRecords.drop(shard.group(), table, step);
+        new UndoTransition(shard.group()).drop(table, step);
         expiries.drop(step, table);
     }
 

@@ -16,6 +16,7 @@ public final class RequiredHashes {
             case Command.OfItem action -> IntStream.of(action.write().key().hash());
             case Command.WriteItems(var writes) -> ofActions(writes);
             case Command.BulkPutItems puts -> ofActions(puts.writes());
+            case Command.RepairItems repair -> ofActions(repair.writes());
             case Command.PrepareTransaction(var transaction, var actions) -> ofActions(actions);
             case Command.CommitTransaction(var transaction, var actions, var afterMillis) -> ofActions(actions);
             case Command.ChangeIndex change -> change.changes().stream().mapToInt(Command.EntryChange::hash);

@@ -26,6 +26,7 @@ import dev.tepui.storage.model.region.VersioningSettings;
  * @param expiresBy the TTL attribute; null if items do not expire
  * @param stamping the settings for version timestamps; null if the table is not replicated to other regions
  * @param gate who may write during a live migration; null if there is none
+ * @param marksWrites whether an undo needs to know which items are written
  */
 public record TableStatistics(
         Access access,
@@ -35,19 +36,24 @@ public record TableStatistics(
         Images images,
         String expiresBy,
         VersioningSettings stamping,
-        MigrationGate gate) {
-    public static final TableStatistics NONE = new TableStatistics(Access.OPEN, false, 0, 0, null, null, null, null);
+        MigrationGate gate,
+        boolean marksWrites) {
+    public static final TableStatistics NONE =
+            new TableStatistics(Access.OPEN, false, 0, 0, null, null, null, null, false);
     public static final TableStatistics DROPPED =
-            new TableStatistics(Access.DROPPED, false, 0, 0, null, null, null, null);
+            new TableStatistics(Access.DROPPED, false, 0, 0, null, null, null, null, false);
 
     /** Of a deleted table whose streams remain. */
     public static final TableStatistics EMPTIED =
-            new TableStatistics(Access.EMPTIED, false, 0, 0, null, null, null, null);
+            new TableStatistics(Access.EMPTIED, false, 0, 0, null, null, null, null, false);
 
     private static final int VERSION = 1;
     private static final int SPLIT = 2;
     private static final int STAMPED = 3;
     private static final int GATED = 4;
+
+    /** Added to the version. From pool version 16. */
+    private static final int MARKS_WRITES = 0x10;
 
     /** The access state of the items. Only a forced recovery returns a sealed table to {@code OPEN}. */
     public enum Access {
@@ -87,9 +93,10 @@ public record TableStatistics(
 
     public static TableStatistics decode(byte[] value) {
         BinaryReader in = new BinaryReader(value);
-        int version = in.getByte();
+        int first = in.getByte();
+        int version = first & ~MARKS_WRITES;
         if (version < VERSION || version > GATED) {
-            throw new EncodingException("statistics of unknown version " + version);
+            throw new EncodingException("statistics of unknown version " + first);
         }
         Access access = in.getCode(Access.CODES, "table access");
         boolean split = version >= STAMPED ? in.getBoolean() : version == SPLIT;
@@ -103,15 +110,17 @@ public record TableStatistics(
                 version == STAMPED || version == GATED && in.getBoolean()
                         ? VersionTimestampCodec.getVersioning(in)
                         : null,
-                version == GATED ? MigrationCodec.getGate(in) : null);
+                version == GATED ? MigrationCodec.getGate(in) : null,
+                first != version);
         in.expectEnd();
         return statistics;
     }
 
     public byte[] encode() {
         int version = gate != null ? GATED : stamping != null ? STAMPED : split ? SPLIT : VERSION;
-        BinaryWriter out =
-                new BinaryWriter(version < STAMPED ? 16 : 48).putByte(version).putCode(Access.CODES, access);
+        BinaryWriter out = new BinaryWriter(version < STAMPED ? 16 : 48)
+                .putByte(marksWrites ? version | MARKS_WRITES : version)
+                .putCode(Access.CODES, access);
         if (version >= STAMPED) {
             out.putBoolean(split);
         }
@@ -154,11 +163,15 @@ public record TableStatistics(
     }
 
     public TableStatistics withGate(MigrationGate gateOrNull) {
-        return new TableStatistics(access, split, items, bytes, images, expiresBy, stamping, gateOrNull);
+        return new TableStatistics(access, split, items, bytes, images, expiresBy, stamping, gateOrNull, marksWrites);
+    }
+
+    public TableStatistics withMarksWrites(boolean marks) {
+        return new TableStatistics(access, split, items, bytes, images, expiresBy, stamping, gate, marks);
     }
 
     public TableStatistics with(Access changed) {
-        return new TableStatistics(changed, split, items, bytes, images, expiresBy, stamping, gate);
+        return new TableStatistics(changed, split, items, bytes, images, expiresBy, stamping, gate, marksWrites);
     }
 
     public TableStatistics plus(long moreItems, long moreBytes) {
@@ -166,15 +179,15 @@ public record TableStatistics(
     }
 
     private TableStatistics counting(boolean isSplit, long allItems, long allBytes) {
-        return new TableStatistics(access, isSplit, allItems, allBytes, images, expiresBy, stamping, gate);
+        return new TableStatistics(access, isSplit, allItems, allBytes, images, expiresBy, stamping, gate, marksWrites);
     }
 
     public TableStatistics with(Images wanted, VersioningSettings stampingOrNull) {
-        return new TableStatistics(access, split, items, bytes, wanted, expiresBy, stampingOrNull, gate);
+        return new TableStatistics(access, split, items, bytes, wanted, expiresBy, stampingOrNull, gate, marksWrites);
     }
 
     public TableStatistics withExpiresBy(String attributeOrNull) {
-        return new TableStatistics(access, split, items, bytes, images, attributeOrNull, stamping, gate);
+        return new TableStatistics(access, split, items, bytes, images, attributeOrNull, stamping, gate, marksWrites);
     }
 
     /** Returns the share of a group that takes over {@code part} of {@code all} hashes. */

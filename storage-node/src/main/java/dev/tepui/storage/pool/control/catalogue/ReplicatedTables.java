@@ -353,6 +353,12 @@ public final class ReplicatedTables implements Tables {
     }
 
     @Override
+    public CompletionStage<Reply> locate(TableDefinition target, RestoreSource source) {
+        return latest().thenCompose(catalogue -> new RestoreSources(groups, identity, target, true)
+                .begin(source, catalogue, "", job -> CompletableFuture.completedFuture(new Reply.JobIs(job))));
+    }
+
+    @Override
     public CompletionStage<Reply> cancelRestoreInPlace(String name) {
         return new InPlaceRestores(groups, this, identity, this::write).cancel(name);
     }

@@ -8,6 +8,7 @@ import dev.tepui.storage.model.catalogue.RestoreSource;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
 import dev.tepui.storage.model.identity.ResourceArns;
+import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableDefinition;
 import dev.tepui.storage.pool.control.catalogue.RecoveryHistory.Incarnation;
@@ -45,6 +46,13 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
     CompletionStage<Reply> begin(
             RestoreSource source, Catalogue catalogue, String table, Function<Job, CompletionStage<Reply>> begin) {
         Function<Job.Restore, CompletionStage<Reply>> beginRestore = work -> begin.apply(restore(table, work));
+        if (source.cloned() != null) {
+            return catalogue.supports(PoolFeature.CLONES)
+                    ? beginRestore.apply(source.cloned())
+                    : rejected(
+                            Kind.BACKUPS_UNAVAILABLE,
+                            "The pool can clone a table only when all its members have been upgraded");
+        }
         if (source.backupArn() != null) {
             Backup backup = backup(source.backupArn(), catalogue);
             return backup == null
@@ -106,6 +114,7 @@ record RestoreSources(Groups groups, ReplicatedTables.Identity identity, TableDe
     private static boolean haveSameSource(Job one, Job other, boolean atAnyTime) {
         return one.work() instanceof Job.Restore wanted
                 && other.work() instanceof Job.Restore failed
+                && one.account().equals(other.account())
                 && wanted.archive().isSameAs(failed.archive())
                 && (atAnyTime || wanted.atMillis() == failed.atMillis());
     }

@@ -183,4 +183,13 @@ public interface Tables {
      * {@link #declare}.
      */
     CompletionStage<Reply> delete(String name, String resource);
+
+    /**
+     * Returns the job that would restore a table from a source, as {@code Reply.JobIs}, or a rejection. Changes
+     * nothing.
+     */
+    default CompletionStage<Reply> locate(TableDefinition target, RestoreSource source) {
+        return CompletableFuture.completedFuture(
+                new Reply.Rejected(Reply.Rejected.Kind.BACKUPS_UNAVAILABLE, "These tables have no backups"));
+    }
 }

@@ -63,6 +63,7 @@ public record ProtectedGroups(
             case Command.UpdateItem update -> toTable.test(update.write().key().table());
             case Command.WriteItems(var writes) -> writes.stream().anyMatch(write -> addsData(write, toTable));
             case Command.BulkPutItems puts -> puts.puts().stream().anyMatch(put -> addsData(put, toTable));
+            case Command.RepairItems repair -> repair.writes().stream().anyMatch(write -> addsData(write, toTable));
             case Command.PrepareTransaction prepare ->
                 prepare.actions().stream().anyMatch(write -> addsData(write, toTable));
             // The coordinator's own part, which has not been prepared, so it can still be rejected.

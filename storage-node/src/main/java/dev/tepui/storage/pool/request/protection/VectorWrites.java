@@ -79,6 +79,7 @@ public final class VectorWrites implements Predicate<Command> {
                 indexes(update.write().key().table()).anyMatch(index -> exceedsMemory(update, index));
             case Command.WriteItems(var writes) -> any(writes);
             case Command.BulkPutItems puts -> any(puts.writes());
+            case Command.RepairItems repair -> any(repair.writes());
             case Command.MigrateItems migrate ->
                 indexes(migrate.table()).findAny().isPresent()
                         && migrate.items().stream().anyMatch(item -> item.item() != null);

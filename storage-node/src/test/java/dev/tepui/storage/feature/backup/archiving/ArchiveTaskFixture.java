@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -108,6 +109,11 @@ final class ArchiveTaskFixture {
 
     private ArchiveObserver observer() {
         return new ArchiveObserver() {
+            @Override
+            public Runnable track(String table, int group, Supplier<OptionalLong> bytes) {
+                return () -> {};
+            }
+
             @Override
             public void copied(String table, long bytes) {}
 

@@ -168,7 +168,7 @@ class ArchivePropertyTest {
         table.lastChanges(toMillis).forEach((position, change) -> {
             Bytes old = before.get(position);
             if (change != earlier.get(position) && (old != null || change.newItem() != null)) {
-                changes.add(new NetChange(position, old, change.newItem(), change.atMillis()));
+                changes.add(new NetChange(position, old, change.newItem(), change.atMillis(), false));
             }
         });
         return changes;

@@ -1,4 +1,4 @@
-package dev.tepui.storage.feature.importexport.bulk;
+package dev.tepui.storage.background.job;
 
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
@@ -9,8 +9,10 @@ import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.FailureReason;
 import java.util.concurrent.ExecutionException;
 
-/** Submits the catalogue commands of a bulk put. They are safe to retry, so it retries during a failover. Blocking. */
-record JobCommands(Groups groups, BackgroundRunner runner) {
+/**
+ * Submits the catalogue commands of a running job. They are safe to retry, so it retries during a failover. Blocking.
+ */
+public record JobCommands(Groups groups, BackgroundRunner runner) {
     private static final long RETRY_TIMEOUT_MILLIS = 30_000;
     private static final long PAUSE_MILLIS = 200;
 
@@ -19,7 +21,7 @@ record JobCommands(Groups groups, BackgroundRunner runner) {
      *
      * @throws InterruptedException also if the job has ended
      */
-    Job submit(Command.OfBulkPut command) throws InterruptedException {
+    public Job submit(Command.OfBackups command) throws InterruptedException {
         long sinceMillis = runner.nowMillis();
         while (true) {
             try {
