@@ -30,6 +30,12 @@ import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
  */
 public record PoolApi(URI endpoint, String region) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** Shared, because each new connection through a tunnel is a port forward. */
+    private static final HttpClient HTTP = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
+
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -110,21 +116,17 @@ public record PoolApi(URI endpoint, String region) {
     }
 
     private static JsonNode send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        try (HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .build()) {
-            HttpResponse<byte[]> response =
-                    client.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
-            JsonNode body = JSON.readTree(response.body());
-            if (response.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-                throw new IOException(describeError(body, response.statusCode()));
-            }
-            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new CommandException(describeError(body, response.statusCode()));
-            }
-            return body;
+
+        HttpResponse<byte[]> response =
+                HTTP.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
+        JsonNode body = JSON.readTree(response.body());
+        if (response.statusCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            throw new IOException(describeError(body, response.statusCode()));
         }
+        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+            throw new CommandException(describeError(body, response.statusCode()));
+        }
+        return body;
     }
 
     private static String describeError(JsonNode body, int status) {

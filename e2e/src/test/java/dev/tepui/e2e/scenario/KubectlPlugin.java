@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 
 /**
  * Runs {@code kubectl tepui} as a process, in a scratch directory. The system property {@code tepui.plugin.directory}
@@ -54,6 +55,7 @@ final class KubectlPlugin {
 
     /** Runs a script with the plugin on the PATH. */
     Output shell(String script) {
+        long began = System.nanoTime();
         String text = cluster.run("""
                 cd '%s'; export PATH='%s':$PWD:$PATH
                 set +e; (set -e; %s
@@ -61,7 +63,9 @@ final class KubectlPlugin {
                 """.formatted(scratch, binaries, script));
         int end = text.lastIndexOf('\n');
         Output output = new Output(Integer.parseInt(text.substring(end + 1)), text.substring(0, end));
-        System.out.println("$ " + script + "\n" + output.text() + "(exit code " + output.code() + ")");
+        System.out.printf(
+                "$ %s%n%s(exit code %d after %s)%n",
+                script, output.text(), output.code(), Duration.ofNanos(System.nanoTime() - began));
         return output;
     }
 }

@@ -46,15 +46,13 @@ final class Transition {
 
     /**
      * Returns whether a command reads more than single keys or bypasses the batch, so that earlier entries must be
-     * written to the store first.
+     * written to the store first. Any command of the catalogue may read all of it.
      */
     static boolean scansAll(Command command) {
         return command instanceof Command.OfParent
                 || command instanceof Command.LoadRun
                 || command instanceof Command.HoldSnapshot
-                || command instanceof Command.BeginSplit
-                || command instanceof Command.BeginBulkPut
-                || command instanceof Command.FinishRecovery;
+                || command instanceof CatalogueCommand;
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.tepui.storage.group.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tepui.storage.group.consensus.StateMachine;
 import dev.tepui.storage.group.consensus.WholeExport;
 import dev.tepui.storage.group.encryption.KeyRing;
 import dev.tepui.storage.group.statemachine.state.Shard;
@@ -13,8 +12,6 @@ import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.group.store.rocksdb.RocksStore;
 import dev.tepui.storage.group.store.rocksdb.StoreLimits;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.command.CommandCodec;
-import dev.tepui.storage.model.command.Request;
 import dev.tepui.storage.model.comparison.ComparisonState;
 import dev.tepui.storage.model.comparison.RangeDigest;
 import dev.tepui.storage.model.comparison.StateKey;
@@ -27,9 +24,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,12 +76,7 @@ class ComparedReplicaTest {
                 new Command.HoldSnapshot(),
                 Machines.put(Machines.key(1, 8, 1), Machines.item(1)));
 
-        replica.machine.apply(IntStream.rangeClosed(1, 3)
-                .mapToObj(index -> new StateMachine.Entry(
-                        index,
-                        1,
-                        CommandCodec.encode(new Request(new UUID(1, index), 0, 1, null, commands.get(index - 1)))))
-                .toList());
+        replica.applyAtOnce(commands);
 
         assertThat(digest(replica.machine.comparison().snapshot().orElseThrow())
                         .records()

@@ -19,6 +19,7 @@ import dev.tepui.storage.model.table.TableDefinition.KeyElement;
 import dev.tepui.storage.model.table.TableDefinition.KeyType;
 import dev.tepui.storage.model.table.TableDefinition.Options;
 import dev.tepui.storage.model.table.TableDefinition.Role;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,6 +41,16 @@ public final class Machines {
 
     public Reply apply(Request request) {
         return applyAt(index + 1, request);
+    }
+
+    /** Applies the commands as one batch. */
+    public void applyAtOnce(List<Command> commands) {
+        List<StateMachine.Entry> entries = new ArrayList<>();
+        for (Command command : commands) {
+            Request request = new Request(UUID.randomUUID(), index, ++index, null, command);
+            entries.add(new StateMachine.Entry(index, 1, CommandCodec.encode(request)));
+        }
+        machine.apply(entries);
     }
 
     public Reply applyAt(long at, Request request) {

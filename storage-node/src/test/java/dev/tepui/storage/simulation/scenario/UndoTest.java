@@ -132,7 +132,7 @@ class UndoTest {
                                         .asInt()
                                 < 3_012);
                 for (SimulatedMember member : table.pool.members()) {
-                    member.stop();
+                    member.crash();
                     member.start();
                     table.pool.awaitReady();
                 }

@@ -7,13 +7,19 @@ import dev.tepui.storage.group.statemachine.Machines;
 import dev.tepui.storage.group.statemachine.state.Shard;
 import dev.tepui.storage.group.store.memory.MemoryStore;
 import dev.tepui.storage.model.catalogue.Archive;
+import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.command.Reply.Rejected.Kind;
+import dev.tepui.storage.model.item.Bytes;
+import dev.tepui.storage.model.table.ContinuousBackupsSpecification;
 import dev.tepui.storage.model.table.Table;
+import dev.tepui.storage.model.table.TableChange;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class JobsTransitionTest {
@@ -149,6 +155,35 @@ class JobsTransitionTest {
         assertThat(now("i-1").work()).isEqualTo(new Job.Import(imported.number(), "{}"));
         assertThat(kind(group.apply(new Command.BeginJob(files, table("another", "t-3")))))
                 .isEqualTo(Kind.VALIDATION);
+    }
+
+    /** A member that restarts replays many entries at once. */
+    @Test
+    void shouldAdmitAJobWhoseTableIsInTheSameBatch() {
+        List<Command> log = new ArrayList<>(List.of(
+                table("orders", "t-1"),
+                new Command.ChangeTable(
+                        "orders", TableChange.of(new ContinuousBackupsSpecification(true, null)), 2000)));
+        log.forEach(group::apply);
+        String archive =
+                group.machine.catalogue().get("orders").continuousBackups().archive();
+        ChangeJob undo = new ChangeJob(
+                ChangeJob.Kind.UNDO,
+                "orders",
+                new Archive("pool", "t-1", archive, 2),
+                3000,
+                4000,
+                "{}",
+                new Bytes(new byte[0]),
+                0,
+                Collections.emptySortedMap());
+        log.add(new Command.BeginChangeJob(job("undo", undo)));
+        group.apply(log.getLast());
+
+        Machines restarted = new Machines(new GroupStateMachine(Shard.CATALOGUE, new MemoryStore()));
+        restarted.applyAtOnce(log);
+
+        assertThat(restarted.machine.catalogue().jobs()).containsExactly(Map.entry("undo", now("undo")));
     }
 
     @Test
