@@ -3,10 +3,9 @@ package dev.tepui.storage.background.load;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.CatalogueView;
-import dev.tepui.storage.model.command.Read;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableIndex;
+import dev.tepui.storage.pool.control.catalogue.AllGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.task.PeriodicWorker;
 import dev.tepui.storage.task.Stages;
@@ -121,13 +120,7 @@ public final class IndexLoadScheduler extends PeriodicWorker.Polling {
     }
 
     private void load(Table table) throws InterruptedException {
-        long bytes = 0;
-        for (int group = 0; group < groups.count(); group++) {
-            if (Stages.await(groups.read(group, new Read.GetStatistics(table.number()), true))
-                    instanceof ReadReply.StatisticsAre are) {
-                bytes += are.sizeBytes();
-            }
-        }
+        long bytes = Stages.await(new AllGroups(groups).statistics(table)).sizeBytes();
         Semaphore permits = bytes < SMALL_BYTES ? small : large;
         permits.acquire();
         try {

@@ -44,18 +44,23 @@ public record AllGroups(Groups groups, GroupLayout layout) {
 
     /** Completes with the latest of their group times, read consistently. */
     CompletionStage<Long> latestTime() {
-        CompletionStage<Long> latest = CompletableFuture.completedFuture(0L);
-        for (int group = 0; group < layout.count(); group++) {
-            latest = latest.thenCombine(
-                    groups.read(group, new Read.GetTime(0), true),
-                    (before, reply) -> Math.max(before, ((ReadReply.TimeIs) reply).millis()));
-        }
-        return latest;
+        return read(new Read.GetTime(0), ReadReply.TimeIs.class)
+                .thenApply(times ->
+                        times.stream().mapToLong(ReadReply.TimeIs::millis).reduce(0, Math::max));
     }
 
     /** Reads each group's part of a migrating table consistently. Groups that have dropped the table are omitted. */
     public CompletionStage<List<ReadReply.MigrationStateIs>> migrationStates(Table table, String captureOrNull) {
-        Read read = new Read.GetMigrationState(table.number(), captureOrNull);
+        return read(new Read.GetMigrationState(table.number(), captureOrNull), ReadReply.MigrationStateIs.class);
+    }
+
+    /** Reads the size of a table consistently. */
+    public CompletionStage<ReadReply.StatisticsAre> statistics(Table table) {
+        return read(new Read.GetStatistics(table.number()), ReadReply.StatisticsAre.class)
+                .thenApply(parts -> parts.stream().reduce(ReadReply.StatisticsAre.NONE, ReadReply.StatisticsAre::plus));
+    }
+
+    private <R extends ReadReply> CompletionStage<List<R>> read(Read read, Class<R> type) {
         List<CompletableFuture<ReadReply>> replies = IntStream.range(0, layout.count())
                 .mapToObj(group -> groups.read(group, read, true).toCompletableFuture())
                 .toList();
@@ -63,7 +68,7 @@ public record AllGroups(Groups groups, GroupLayout layout) {
                 .thenApply(all -> replies.stream()
                         .map(CompletableFuture::join)
                         .filter(reply -> !(reply instanceof ReadReply.NoSuchTable))
-                        .map(ReadReply.MigrationStateIs.class::cast)
+                        .map(type::cast)
                         .toList());
     }
 

@@ -6,8 +6,6 @@ import dev.tepui.storage.model.changelog.ArchiveProgress;
 import dev.tepui.storage.model.changelog.Capture;
 import dev.tepui.storage.model.changelog.Images;
 import dev.tepui.storage.model.command.Command;
-import dev.tepui.storage.model.command.Read;
-import dev.tepui.storage.model.command.ReadReply;
 import dev.tepui.storage.model.pool.PoolFeature;
 import dev.tepui.storage.model.table.Table;
 import dev.tepui.storage.model.table.TableArchive;
@@ -101,16 +99,9 @@ public record ConsumerPropagationStep(Groups groups, BooleanSupplier hasSortedLo
 
     /** The index of an empty table is ready sooner without a load. Either result is correct. */
     private CompletionStage<Boolean> needsLoad(Table table) {
-        CompletionStage<Boolean> hasItems = CompletableFuture.completedFuture(false);
-        if (table.consumers().indexes().haveLoadable() && hasSortedLoads.getAsBoolean()) {
-            for (int group = 0; group < groups.count(); group++) {
-                hasItems = hasItems.thenCombine(
-                        groups.read(group, new Read.GetStatistics(table.number()), true),
-                        (before, reply) ->
-                                before || reply instanceof ReadReply.StatisticsAre are && are.itemCount() > 0);
-            }
-        }
-        return hasItems;
+        return table.consumers().indexes().haveLoadable() && hasSortedLoads.getAsBoolean()
+                ? new AllGroups(groups).statistics(table).thenApply(all -> all.itemCount() > 0)
+                : CompletableFuture.completedFuture(false);
     }
 
     @Override
