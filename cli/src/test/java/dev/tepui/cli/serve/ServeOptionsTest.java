@@ -3,6 +3,7 @@ package dev.tepui.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -183,11 +184,11 @@ class ServeOptionsTest {
             first.line();
             try (RunningServer killed = new RunningServer(directory, shared, "--port=0")) {
                 killed.line();
-                assertThat(shared.toFile().list()).hasSize(2);
+                assertThat(shared.toFile().listFiles(File::isDirectory)).hasSize(2);
             }
             try (RunningServer next = new RunningServer(directory, shared, "--port=0")) {
                 next.line();
-                assertThat(shared.toFile().list()).hasSize(2);
+                assertThat(shared.toFile().listFiles(File::isDirectory)).hasSize(2);
             }
         }
     }

@@ -44,9 +44,9 @@ public record RestoreSource(
         String time,
 
         @JsonPropertyDescription(
-                "The namespace of the source, which makes the table a clone. The source can then" + " be in any"
-                        + " pool, and its Table must list this namespace in `allowClonesTo`. Not allowed with `backupName` or"
-                        + " `importARN`, or in `restoreInPlace`.")
+                "The namespace of the source, which makes the table a clone. The source can then be in any"
+                        + " pool, and its Table must list this namespace in `allowClonesTo`. Not allowed with"
+                        + " `backupName` or `importARN`, or in `restoreInPlace`.")
         @Size(min = 1, max = 63)
         String namespace) {
     /** A source in the table's own namespace and pool. */

@@ -1,11 +1,15 @@
 package dev.tepui.storage.feature.undo;
 
+import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.registry.Operations;
 import dev.tepui.storage.feature.Core;
 import dev.tepui.storage.feature.backup.file.ScratchSpace;
 import dev.tepui.storage.feature.importexport.api.BulkPutAuthorizer;
 import dev.tepui.storage.model.catalogue.ChangeJob;
+import dev.tepui.storage.objectstore.ObjectStore;
 import dev.tepui.storage.pool.PoolMember;
+import dev.tepui.storage.pool.control.catalogue.Backups;
+import dev.tepui.storage.pool.control.catalogue.Tables;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -22,16 +26,26 @@ public final class UndoFeature {
 
     private UndoFeature() {}
 
+    /** Returns the operations by name. {@code reading} runs their reads from the pool's object store. */
+    public static Map<String, Operation> operations(
+            Tables tables, Backups backups, ObjectStore store, Executor reading) {
+        return Map.of(
+                ChangeRequest.INSPECT,
+                new StartChangeJob(tables, backups, ChangeRequest::ofInspection),
+                ChangeRequest.UNDO,
+                new StartChangeJob(tables, backups, ChangeRequest::ofUndo),
+                DescribeChangeJob.NAME,
+                new DescribeChangeJob(tables, new ChangeReports(store, backups.pool()), reading));
+    }
+
     /** {@code scratch} is temporary space for sorting the data that is read from the object store. */
     public static void register(Core core, ScratchSpace.Factory scratch) {
         PoolMember pool = core.pool();
         Operations operations = core.operations();
         ChangeReports reports = new ChangeReports(core.objectStores().ofPool(), pool::poolId);
         Executor reading = core.runner().lane("change-reports", 1);
-        operations.add(Map.of(
-                ChangeRequest.INSPECT, new StartChangeJob(pool.tables(), core.backups(), ChangeRequest::ofInspection),
-                ChangeRequest.UNDO, new StartChangeJob(pool.tables(), core.backups(), ChangeRequest::ofUndo),
-                DescribeChangeJob.NAME, new DescribeChangeJob(pool.tables(), reports, reading)));
+        operations.add(
+                operations(pool.tables(), core.backups(), core.objectStores().ofPool(), reading));
         core.work()
                 .addJob(
                         ChangeJob.class,

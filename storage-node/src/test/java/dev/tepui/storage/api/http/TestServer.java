@@ -33,12 +33,14 @@ import dev.tepui.storage.feature.scaling.ScalableTargets;
 import dev.tepui.storage.feature.scaling.ScalingOperations;
 import dev.tepui.storage.feature.stream.StreamOperations;
 import dev.tepui.storage.feature.stream.StreamRetention;
+import dev.tepui.storage.feature.undo.UndoFeature;
 import dev.tepui.storage.model.command.ItemKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.item.ItemSize;
 import dev.tepui.storage.model.pool.MemberList;
 import dev.tepui.storage.model.pool.PoolVersion;
 import dev.tepui.storage.node.Features;
+import dev.tepui.storage.objectstore.memory.MemoryObjectStore;
 import dev.tepui.storage.pool.control.catalogue.Backups;
 import dev.tepui.storage.pool.control.region.RegionLink;
 import dev.tepui.storage.pool.request.admission.Admission;
@@ -201,6 +203,7 @@ public final class TestServer implements AutoCloseable {
         others.putAll(BackupOperations.of(pool, backups, pool, new TableEncryption(REGION, false, null)));
         others.putAll(ImportExportOperations.of(MODEL, pool, backups, new TableEncryption(REGION, false, null)));
         others.putAll(BulkOperations.of(MODEL, pool, backups, REGION));
+        others.putAll(UndoFeature.operations(pool, backups, new MemoryObjectStore(), Runnable::run));
         others.putAll(GlobalTableOperations.of(pool, REGION));
         others.putAll(PolicyOperations.of(pool, pool, FakePoolTime.of(pool::nowMillis)));
         Operations.Environment environment = pool.environment(pool, ItemSize.COLLECTION_MAX_BYTES);
@@ -356,7 +359,7 @@ public final class TestServer implements AutoCloseable {
         if (ScalingOperations.NAMES.contains(operation)) {
             return operation;
         }
-        if (operation.equals("DescribeHotKeys")) {
+        if (operation.equals("DescribeHotKeys") || UndoFeature.NAMES.contains(operation)) {
             return "Tepui." + operation;
         }
         return (StreamOperations.NAMES.contains(operation) ? "DynamoDBStreams_20120810." : "DynamoDB_20120810.")

@@ -14,7 +14,7 @@ record FencedOperation(Operation operation, Tables tables) implements Operation 
     /** By verb, so that new operations are covered. Writes of items are deduplicated by their groups instead. */
     private static final Pattern CONTROL_PLANE_CHANGE = Pattern.compile(
             "(?:.*\\W)?(?:Cancel|Create|Delete|Deregister|Disable|Enable|Export|Import|Put|Register|Restore"
-                    + "|Start|Tag|Untag|Update)(?!Item$)\\w+");
+                    + "|Start|Tag|Undo|Untag|Update)(?!Item$)\\w+");
 
     /** Whether the operation of that name changes the control plane. */
     static boolean isNeededFor(String name) {

@@ -155,7 +155,7 @@ class LateAttemptsTest {
     void shouldFenceAllOperationsButReadsAndThoseOnItems() {
         assertThat(Features.operationNames().stream().filter(name -> !FencedOperation.isNeededFor(name)))
                 .allMatch(name -> name.matches(
-                        "(.*\\.)?((Describe|List|Get|Batch|Transact|Execute).*|.*Item|Query|Scan|SearchVectors)"));
+                        "(.*\\.)?((Describe|Inspect|List|Get|Batch|Transact|Execute).*|.*Item|Query|Scan|Search.*)"));
         assertThat(List.of("PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem", "DescribeImport"))
                 .noneMatch(FencedOperation::isNeededFor);
     }

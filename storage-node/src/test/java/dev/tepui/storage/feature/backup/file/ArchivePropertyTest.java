@@ -102,7 +102,7 @@ class ArchivePropertyTest {
     }
 
     /** Returns the first second for which every group or one of its ancestors has a full copy. */
-    private static long firstOf(ArchivedTable table, long last) {
+    static long firstOf(ArchivedTable table, long last) {
         long second = FIRST;
         while (second <= last && begun(table, second).contains(-1)) {
             second += 1_000;

@@ -23,8 +23,12 @@ class SharedArchiveTest {
         RandomGenerator random = new SplittableRandom(Seed.of(SharedArchiveTest.class));
         for (int round = 0; round < 20; round++) {
             ArchivedTable table = new ArchivedTable(random);
-            IntStream.range(0, 200).forEach(step -> table.step());
-            long atMillis = table.settle();
+            long atMillis;
+            // The first recovery point follows the first full copy.
+            do {
+                IntStream.range(0, 200).forEach(step -> table.step());
+                atMillis = table.settle();
+            } while (ArchivePropertyTest.firstOf(table, atMillis) > atMillis);
             Archive archive = table.archive();
             List<ArchivedItem> expected = items(table.store, archive, atMillis);
             List<ArchivedItem> newest = items(table.store, archive, Long.MAX_VALUE - 1);
