@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsTest {
     static final Path RULES = Chart.TEPUI.resolve("alerts/tepui.yaml");
     private static final Path UNIT_TESTS = Path.of("src/test/resources/alerts/tepui_test.yaml");
-    private static final Path NODE_METRICS = Path.of("../docs/reference/metrics.md");
+    private static final Path GROWTH_TESTS = UNIT_TESTS.resolveSibling("growth_test.yaml");
+private static final Path NODE_METRICS = Path.of("../docs/reference/metrics.md");
     private static final Path OPERATOR_METRICS = Path.of("../docs/reference/operator-metrics.md");
     private static final Path RUNBOOK = Path.of("../docs/monitoring.md");
     private static final Pattern METRIC = Pattern.compile("\\btepui_[a-z_]+\\b");
@@ -65,12 +66,12 @@ class AlertsTest {
     @Test
     void shouldPassPrometheusOwnChecksAndUnitTests() throws Exception {
         Promtool.run("check", "rules", RULES.toString());
-        Promtool.run("test", "rules", UNIT_TESTS.toString());
+        Promtool.run("test", "rules", UNIT_TESTS.toString(), GROWTH_TESTS.toString());
     }
 
     @Test
     void shouldHaveAUnitTestForEveryRule() throws IOException {
-        String tests = Files.readString(UNIT_TESTS);
+        String tests = Files.readString(UNIT_TESTS) + Files.readString(GROWTH_TESTS);
         assertThat(alerts())
                 .isNotEmpty()
                 .allSatisfy(rule -> assertThat(tests)

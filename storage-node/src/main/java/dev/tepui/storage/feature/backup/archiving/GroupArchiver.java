@@ -126,5 +126,9 @@ final class GroupArchiver {
         before.stream().filter(table -> !after.contains(table)).forEach(TableArchiver::close);
         tables = after;
         known = archived;
+        if (closed) {
+            // Closing may have missed the new tables.
+            close();
+        }
     }
 }

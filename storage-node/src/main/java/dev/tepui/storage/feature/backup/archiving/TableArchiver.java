@@ -13,6 +13,7 @@ import dev.tepui.storage.objectstore.ObjectStoreException;
 import dev.tepui.storage.task.TaskMonitor;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -76,9 +77,14 @@ final class TableArchiver {
         this.retention = new ArchiveRetention(parts, writer);
         this.gaps = new GapDetector(parts, group);
         this.endTracking = archived.isContinuous()
-                ? parts.observer().track(archived.table().name(), group.group(), writer::bytes)
+                ? parts.observer().track(archived.table().name(), group.group(), this::archiveBytes)
                 : () -> {};
         this.copiedAtMillis = parts.scheduler().nowMillis();
+    }
+
+    /** The archive of a deleted or replaced table is not that of the table which has its name now. */
+    private OptionalLong archiveBytes() {
+        return archived.table().generation().isHidden() ? OptionalLong.empty() : writer.bytes();
     }
 
     ArchivedTable archived() {
