@@ -27,7 +27,7 @@ class AlertsTest {
     static final Path RULES = Chart.TEPUI.resolve("alerts/tepui.yaml");
     private static final Path UNIT_TESTS = Path.of("src/test/resources/alerts/tepui_test.yaml");
     private static final Path GROWTH_TESTS = UNIT_TESTS.resolveSibling("growth_test.yaml");
-private static final Path NODE_METRICS = Path.of("../docs/reference/metrics.md");
+    private static final Path NODE_METRICS = Path.of("../docs/reference/metrics.md");
     private static final Path OPERATOR_METRICS = Path.of("../docs/reference/operator-metrics.md");
     private static final Path RUNBOOK = Path.of("../docs/monitoring.md");
     private static final Pattern METRIC = Pattern.compile("\\btepui_[a-z_]+\\b");
