@@ -4,7 +4,6 @@ import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Manifests;
 import dev.tepui.cli.manifest.Names;
-import dev.tepui.cli.manifest.Times;
 import dev.tepui.crd.v1alpha1.LocalReference;
 import dev.tepui.crd.v1alpha1.RestoreSource;
 import dev.tepui.crd.v1alpha1.Table;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,18 +42,12 @@ final class CloneCommand extends ClusterCommand {
     @Option(names = "--to", paramLabel = "NAME", description = "The name of the copy. Defaults to that of the table.")
     private String target;
 
-    @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            description = "The recovery point, such as '10 minutes ago' or 2026-12-23T14:05:00Z.")
-    private String time;
-
-    @Option(names = "--backup", paramLabel = "BACKUP", description = "The name of a Backup, or the ARN of a backup.")
-    private String backup;
+    @Mixin
+    private RestoreSourceOptions from;
 
     @Override
     void validate() {
-        require(time == null || backup == null, "Specify only one of --time and --backup");
+        require(from.isUnambiguous(), RestoreSourceOptions.CONFLICT);
         require(namespace != null || pool != null && target != null, "Specify --to-namespace, or --to-pool and --to");
     }
 
@@ -61,8 +55,9 @@ final class CloneCommand extends ClusterCommand {
     int run(Cluster cluster, Terminal terminal) {
         Table table = cluster.table(name);
         String into = Objects.requireNonNullElse(namespace, cluster.namespace());
-        RestoreSource source = backup != null
-                ? Manifests.backupSource(backup)
+        Instant recoveryPoint = from.recoveryPoint(Instant.now());
+        RestoreSource source = from.backup() != null
+                ? Manifests.backupSource(from.backup())
                 : new RestoreSource(
                         null,
                         null,
@@ -70,9 +65,7 @@ final class CloneCommand extends ClusterCommand {
                         null,
                         null,
                         new LocalReference(Names.of(table)),
-                        time == null
-                                ? null
-                                : Times.recoveryPoint(time, Instant.now()).toString());
+                        Objects.toString(recoveryPoint, null));
         terminal.manifest(Manifests.clone(table, source, into, pool == null ? null : Names.reference(pool), target));
         List<String> allowed = new ArrayList<>(Objects.requireNonNullElse(table.getSpec().allowClonesTo, List.of()));
         if (!allowed.contains(into)) {

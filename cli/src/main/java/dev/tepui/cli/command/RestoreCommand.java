@@ -7,7 +7,6 @@ import dev.tepui.cli.failure.ExitCode;
 import dev.tepui.cli.kubernetes.Cluster;
 import dev.tepui.cli.manifest.Manifests;
 import dev.tepui.cli.manifest.Names;
-import dev.tepui.cli.manifest.Times;
 import dev.tepui.cli.view.Progress;
 import dev.tepui.crd.v1alpha1.RestoreInPlace;
 import dev.tepui.crd.v1alpha1.RestoreSource;
@@ -36,14 +35,8 @@ final class RestoreCommand extends ClusterCommand {
     @Parameters(paramLabel = TABLE, description = TABLE_HELP)
     private String name;
 
-    @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            description = "The recovery point, such as '10 minutes ago' or 2026-12-23T14:05:00Z.")
-    private String time;
-
-    @Option(names = "--backup", paramLabel = "BACKUP", description = "The name of a Backup, or the ARN of a backup.")
-    private String backup;
+    @Mixin
+    private RestoreSourceOptions from;
 
     @Option(
             names = "--to",
@@ -68,17 +61,18 @@ final class RestoreCommand extends ClusterCommand {
 
     @Override
     void validate() {
-        require(time == null || backup == null, "Specify only one of --time and --backup");
+        require(from.isUnambiguous(), RestoreSourceOptions.CONFLICT);
         require(!inPlace || target == null, "Specify only one of --in-place and --to");
-        require(!inPlace || time != null || backup != null, "A restore in place needs --time or --backup");
-        recoveryPoint = time == null ? null : Times.recoveryPoint(time, Instant.now());
+        require(!inPlace || from.isSpecified(), "A restore in place needs --time or --backup");
+        recoveryPoint = from.recoveryPoint(Instant.now());
     }
 
     @Override
     int run(Cluster cluster, Terminal terminal) throws IOException {
         Table table = cluster.table(name);
-        RestoreSource source =
-                backup != null ? Manifests.backupSource(backup) : Manifests.pointInTime(table, recoveryPoint);
+        RestoreSource source = from.backup() != null
+                ? Manifests.backupSource(from.backup())
+                : Manifests.pointInTime(table, recoveryPoint);
         if (inPlace) {
             restoreInPlace(cluster, terminal, table, source);
         } else {
@@ -185,8 +179,8 @@ final class RestoreCommand extends ClusterCommand {
     }
 
     private String sourceText() {
-        if (backup != null) {
-            return "the backup " + backup;
+        if (from.backup() != null) {
+            return "the backup " + from.backup();
         }
         return recoveryPoint == null ? "the latest recovery point" : "the recovery point " + recoveryPoint;
     }
