@@ -51,11 +51,14 @@ public final class Digests {
     }
 
     /** Returns the HMAC-SHA256 of some bytes. The key must not be empty. */
-    public static byte[] hmacSha256(byte[] key, byte[] content) {
+    public static byte[] hmacSha256(byte[] key, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(content);
+            for (byte[] part : parts) {
+                mac.update(part);
+            }
+            return mac.doFinal();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("the JVM does not support HMAC with SHA-256", impossible);
         }

@@ -12,6 +12,7 @@ import dev.tepui.storage.model.identity.AccessSettings;
 import dev.tepui.storage.model.identity.AccessSettings.SessionKey;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.identity.Principal;
+import dev.tepui.storage.model.item.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -247,13 +247,6 @@ final class SessionCredentials implements Sessions {
     }
 
     private static byte[] hmac(SessionKey key, String purpose, byte[] bytes) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key.key(), "HmacSHA256"));
-            mac.update(purpose.getBytes(StandardCharsets.US_ASCII));
-            return mac.doFinal(bytes);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("HMAC-SHA-256 is unavailable", impossible);
-        }
+        return Digests.hmacSha256(key.key(), purpose.getBytes(StandardCharsets.US_ASCII), bytes);
     }
 }
