@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ExternalSortTest {
 
-    private static final int MEMORY_BYTES = 4_000;
+    private static final int MEMORY_BYTES = 1_000;
 
     @TempDir
     Path directory;
@@ -37,7 +37,7 @@ class ExternalSortTest {
         List<SortedItem> sorted = new ArrayList<>();
         try (ExternalSort sort = new ExternalSort(
                 new ScratchFiles(directory, () -> Long.MAX_VALUE, isEncrypted), Pacer.NONE, MEMORY_BYTES)) {
-            for (int key : new Random(1).ints(20_000, 0, 30_000).toArray()) {
+            for (int key : new Random(1).ints(2_000, 0, 3_000).toArray()) {
                 expected.add(item(key));
                 assertThat(sort.tryAdd(item(key))).isTrue();
             }

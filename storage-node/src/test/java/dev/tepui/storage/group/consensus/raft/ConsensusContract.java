@@ -2,6 +2,7 @@ package dev.tepui.storage.group.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.tepui.storage.group.consensus.Consensus;
 import dev.tepui.storage.group.consensus.Messenger;
@@ -52,8 +53,11 @@ abstract class ConsensusContract {
     @Test
     void shouldReplicateWhatTheLeaderAccepts() {
         onGroup(() -> {
-            putMany(0, 20);
-            awaitContent(20);
+            // A follower that lags gets a Raft snapshot instead of the entries.
+            for (int keys = 1; keys <= 20; keys++) {
+                putMany(keys - 1, keys);
+                awaitContent(keys);
+            }
 
             int follower = follower();
             assertThat(Set.copyOf(machine(follower).arrived)).hasSize(20);
