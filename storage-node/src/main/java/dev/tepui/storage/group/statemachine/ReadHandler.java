@@ -46,6 +46,8 @@ final class ReadHandler {
     /** Bounds the log entry that deletes the items. */
     private static final int EXPIRED_MAX_BYTES = 256 << 10;
 
+    private static final long USUAL_ITEM_BYTES = 1_024;
+
     private final HashOwnership ownership;
     private final Shard shard;
     private final KeyCodec.Range hashes;
@@ -309,11 +311,7 @@ final class ReadHandler {
         if (from.compareTo(to) >= 0) {
             return new ReadReply.Page(items, null, scanned);
         }
-        try (Cursor cursor = view.scan(
-                Family.ITEMS,
-                StoreLayout.itemAt(range.table(), from),
-                StoreLayout.itemAt(range.table(), to),
-                range.direction() == Read.Direction.FORWARD)) {
+        try (Cursor cursor = open(range, from, to, view)) {
             while (cursor.next()) {
                 byte[] item = cursor.value();
                 items.add(new Bytes(item));
@@ -326,6 +324,17 @@ final class ReadHandler {
             }
         }
         return new ReadReply.Page(items, null, scanned);
+    }
+
+    private static Cursor open(Read.GetRange range, Bytes from, Bytes to, ReadView view) {
+        byte[] first = StoreLayout.itemAt(range.table(), from);
+        byte[] end = StoreLayout.itemAt(range.table(), to);
+        boolean isForward = range.direction() == Read.Direction.FORWARD;
+        // The range of a Query ends with its hash.
+        return isForward && KeyCodec.hashOf(to) - KeyCodec.hashOf(from) > 1
+                ? view.scanPage(
+                        Family.ITEMS, first, end, Math.min(range.maxBytes(), USUAL_ITEM_BYTES * range.maxItems()))
+                : view.scan(Family.ITEMS, first, end, isForward);
     }
 
     /** Lists the table numbers that a group knows, without the help of the catalogue. */

@@ -16,6 +16,11 @@ public interface ReadView {
      */
     Cursor scan(Family family, byte[] from, byte[] to, boolean ascending);
 
+    /** Like an ascending {@link #scan}, for a page of about {@code pageBytes} from a range that is read to its end. */
+    default Cursor scanPage(Family family, byte[] from, byte[] to, long pageBytes) {
+        return scan(family, from, to, true);
+    }
+
     /** The bytes that the records of a range occupy. A store may estimate those in its files, to avoid reading them. */
     default long storedBytes(Family family, byte[] from, byte[] to) {
         long bytes = 0;

@@ -80,6 +80,7 @@ public final class RocksStore implements Store {
     private final FileImports imports;
     private final WriteOptions unlogged;
     private final MemoryReader memory;
+    private final long cachedScanMaxBytes;
     private final FlushOptions flushOptions;
     private final CompactRangeOptions encryptingCompaction;
     private final CompactRangeOptions reclaimingCompaction;
@@ -109,6 +110,7 @@ public final class RocksStore implements Store {
         boolean isDamaged =
                 isLenient || StoreIntegrity.damagedFiles(reports).findAny().isPresent();
         this.database = openDatabase(limits, isDamaged);
+        this.cachedScanMaxBytes = RocksTuning.cachedScanMaxBytes(limits);
         this.memory = new MemoryReader(database, handles.own(new ReadOptions()));
         this.properties = new RocksProperties(database, families, cache, gate);
         this.integrity = new StoreIntegrity(database, families, directory, gate, reports);
@@ -203,6 +205,14 @@ public final class RocksStore implements Store {
     @Override
     public Cursor scan(Family family, byte[] from, byte[] to, boolean ascending) {
         return now.scan(family, from, to, ascending);
+    }
+
+    /** A large range bypasses the block cache, from which it would evict the blocks that other requests read again. */
+    @Override
+    public Cursor scanPage(Family family, byte[] from, byte[] to, long pageBytes) {
+        return approximateBytes(new Range(family, from, to), SizeApproximationFlag.INCLUDE_FILES) > cachedScanMaxBytes
+                ? now.scanOnce(family, from, to, RocksTuning.readAheadBytes(pageBytes))
+                : scan(family, from, to, true);
     }
 
     @Override

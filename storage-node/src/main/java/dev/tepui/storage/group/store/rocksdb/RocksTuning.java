@@ -91,6 +91,16 @@ final class RocksTuning {
                 : Math.clamp(limits.reserveBytes() / 2 / limits.compactions(), limits.fileBytes(), usual);
     }
 
+    /** The size of the largest range that a scan adds to the block cache. */
+    static long cachedScanMaxBytes(StoreLimits limits) {
+        return limits.cacheBytes() / 8;
+    }
+
+    /** The last read of a page exceeds it by half of this on average. */
+    static long readAheadBytes(long pageBytes) {
+        return Math.min(READ_AHEAD_BYTES, pageBytes / 4);
+    }
+
     static Cache cache(StoreLimits limits, NativeHandles handles) {
         return handles.own(new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS_DEFAULT, false, HIGH_PRIORITY_SHARE));
     }

@@ -104,7 +104,11 @@ final class RocksView implements ReadView {
 
     /** A scan with read-ahead that bypasses the block cache, for reading whole ranges. */
     Cursor scanOnce(Family family, byte[] from, byte[] to) {
-        ReadOptions options = new ReadOptions().setFillCache(false).setReadaheadSize(RocksTuning.READ_AHEAD_BYTES);
+        return scanOnce(family, from, to, RocksTuning.READ_AHEAD_BYTES);
+    }
+
+    Cursor scanOnce(Family family, byte[] from, byte[] to, long readAheadBytes) {
+        ReadOptions options = new ReadOptions().setFillCache(false).setReadaheadSize(readAheadBytes);
         return scan(family, new RocksCursor.Span(from, to, true), options);
     }
 

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,6 +72,32 @@ class RocksStoreTest {
             assertThat(scan(store, "b", "d", true)).containsExactly("b", "c");
             assertThat(scan(store, "b", "d", false)).containsExactly("c", "b");
             assertThat(scan(store, "x", "z", true)).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldCacheOnlyThePagesOfSmallRanges() {
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
+            Random random = new Random(1);
+            for (int item = 100; item < 500; item++) {
+                byte[] value = new byte[100_000];
+                random.nextBytes(value);
+                value[0] = 1;
+                WriteBatch batch = new WriteBatch();
+                batch.put(Family.ITEMS, bytes("k" + item), value);
+                store.write(batch);
+            }
+        }
+        try (RocksStore store = RocksStore.open(directory, LARGE_CACHE)) {
+            for (String from : List.of("k100", "k490")) {
+                try (Cursor page = store.scanPage(Family.ITEMS, bytes(from), bytes("l"), 1 << 20)) {
+                    assertThat(page.next()).isTrue();
+                    assertThat(page.key()).isEqualTo(bytes(from));
+                }
+            }
+
+            assertThat(store.getFromMemory(Family.ITEMS, bytes("k100"))).isSameAs(Store.NOT_IN_MEMORY);
+            assertThat(store.getFromMemory(Family.ITEMS, bytes("k490"))).hasSize(100_000);
         }
     }
 
