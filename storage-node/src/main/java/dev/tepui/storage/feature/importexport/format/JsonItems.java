@@ -65,34 +65,40 @@ final class JsonItems implements ItemReader {
         int depth = 0;
         boolean inText = false;
         boolean escaped = false;
-        while (position < end || fill()) {
-            byte next = buffer[position++];
-            if (next == '\n') {
-                return;
+        boolean isComplete = false;
+        while (!isComplete && (position < end || fill())) {
+            int at = position;
+            for (; at < end && !isComplete; at++) {
+                byte next = buffer[at];
+                if (next == '\n') {
+                    isComplete = true;
+                } else if (escaped) {
+                    escaped = false;
+                } else if (next == '"') {
+                    inText = !inText;
+                } else if (inText) {
+                    escaped = next == '\\';
+                } else if (next == '{') {
+                    depth++;
+                } else if (next == '}') {
+                    isComplete = --depth == 0;
+                }
             }
-            take(next);
-            if (escaped) {
-                escaped = false;
-            } else if (next == '"') {
-                inText = !inText;
-            } else if (inText) {
-                escaped = next == '\\';
-            } else if (next == '{') {
-                depth++;
-            } else if (next == '}' && --depth == 0) {
-                return;
-            }
+            take(at - position - (buffer[at - 1] == '\n' ? 1 : 0));
+            position = at;
         }
     }
 
-    private void take(byte next) {
-        if (length < LINE_MAX_BYTES) {
-            if (length == object.length) {
-                object = Arrays.copyOf(object, 2 * length);
+    /** Appends bytes from the current position to the object. */
+    private void take(int count) {
+        int total = Math.min(length + count, LINE_MAX_BYTES + 1);
+        if (total <= LINE_MAX_BYTES) {
+            if (total > object.length) {
+                object = Arrays.copyOf(object, Math.min(2 * total, LINE_MAX_BYTES));
             }
-            object[length] = next;
+            System.arraycopy(buffer, position, object, length, count);
         }
-        length = Math.min(length + 1, LINE_MAX_BYTES + 1);
+        length = total;
     }
 
     private boolean fill() throws IOException {
