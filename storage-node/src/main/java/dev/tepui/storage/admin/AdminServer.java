@@ -130,8 +130,7 @@ public final class AdminServer {
             // The rest of a rejected body will not be read.
             request.response().putHeader("Connection", "close");
         }
-        int bytes =
-                wanted.body().length > BODY_MAX_BYTES && !request.path().startsWith("/v1/") ? wanted.body().length : 0;
+        int bytes = wanted.body().length > BODY_MAX_BYTES && !needsToken(request) ? wanted.body().length : 0;
         AdminResponse response = unsentBytes.getAndAdd(bytes) < UNSENT_MAX_BYTES || bytes == 0
                 ? wanted
                 : AdminResponse.error(503, "Unavailable", "too many large responses are in flight");
@@ -142,13 +141,17 @@ public final class AdminServer {
                 .onComplete(sent -> unsentBytes.addAndGet(-bytes));
     }
 
+    private static boolean needsToken(HttpServerRequest request) {
+        return request.path() != null && request.path().startsWith("/v1/");
+    }
+
     private CompletionStage<AdminResponse> dispatch(HttpServerRequest request) {
         String path = request.path() == null ? "" : request.path();
         if (mayComeFromForeignPage(request)) {
             return done(AdminResponse.error(
                     403, "Forbidden", "web pages cannot use this port; reach a port forward as localhost"));
         }
-        if (path.startsWith("/v1/")) {
+        if (needsToken(request)) {
             service.recordRequest(0);
             Optional<AdminResponse> denial = denial(request);
             if (denial.isPresent()) {

@@ -1,10 +1,10 @@
 package dev.tepui.storage.background.job;
 
+import dev.tepui.storage.background.job.JobWork.Lane;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.group.consensus.Replica;
 import dev.tepui.storage.group.store.FailureText;
 import dev.tepui.storage.model.catalogue.Catalogue;
-import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
 import dev.tepui.storage.model.command.Command;
 import dev.tepui.storage.model.identity.Account;
@@ -65,13 +65,6 @@ public final class JobScheduler implements Worker {
     /** A unit of work for this node: a part, or the final step (part -1) after all parts are done. */
     private record Task(String job, int part) {
         static final int END = -1;
-    }
-
-    /** The queues of tasks. A rate-limited bulk put can run for days, and must not delay a restore or an undo. */
-    private enum Lane {
-        GENERAL,
-        BULK_PUTS,
-        CHANGES
     }
 
     /** A task in progress. */
@@ -216,11 +209,8 @@ public final class JobScheduler implements Worker {
                                 < TASKS_MAX;
     }
 
-    private static Lane laneOf(Job job, Task task) {
-        if (job.work() instanceof ChangeJob) {
-            return Lane.CHANGES;
-        }
-        return job.work().writesLikeAClient() && task.part() != Task.END ? Lane.BULK_PUTS : Lane.GENERAL;
+    private Lane laneOf(Job job, Task task) {
+        return works.get(job.work().getClass()).lane(task.part() == Task.END);
     }
 
     private List<Task> tasks(Job job) {

@@ -10,6 +10,18 @@ import dev.tepui.storage.model.catalogue.Job;
  * message. A {@link JobFailedException} fails the job at once.
  */
 public interface JobWork {
+    /** The queues of parts. A rate-limited bulk put can run for days, and must not delay a restore or an undo. */
+    enum Lane {
+        GENERAL,
+        BULK_PUTS,
+        CHANGES
+    }
+
+    /** Returns the queue in which the parts, or the final step, wait for their turn. */
+    default Lane lane(boolean isFinalStep) {
+        return Lane.GENERAL;
+    }
+
     /** Returns whether a part can start. Called often, on a thread that must not block. Once true, it stays true. */
     default boolean isReady(Job job, int part) {
         return true;

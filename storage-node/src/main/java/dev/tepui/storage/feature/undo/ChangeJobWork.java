@@ -2,6 +2,7 @@ package dev.tepui.storage.feature.undo;
 
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.job.JobWork.Lane;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.feature.backup.file.ArchiveCursor;
 import dev.tepui.storage.feature.backup.file.ArchiveReader;
@@ -52,6 +53,11 @@ record ChangeJobWork(
 
     private static final int VERSIONS_MAX = 100;
     private static final int VERSIONS_MAX_BYTES = 1 << 20;
+
+    @Override
+    public Lane lane(boolean isFinalStep) {
+        return Lane.CHANGES;
+    }
 
     @Override
     public Job.Counts run(Job job, int part) throws InterruptedException {

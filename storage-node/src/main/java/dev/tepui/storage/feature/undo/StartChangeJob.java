@@ -7,6 +7,7 @@ import dev.tepui.storage.api.operation.ItemPlan;
 import dev.tepui.storage.api.operation.Operation;
 import dev.tepui.storage.api.operation.Operation.ResponseBody;
 import dev.tepui.storage.group.consensus.Replica;
+import dev.tepui.storage.group.statemachine.state.GroupTime;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.Catalogue;
 import dev.tepui.storage.model.catalogue.ChangeJob;
@@ -83,8 +84,9 @@ record StartChangeJob(Tables tables, Backups backups, Function<Structure, Change
             // An inspection covers what the recovery window has, but an undo must cover its whole period.
             boolean isInspection = ChangeRequest.isInspection(request.kind());
             long from = Math.max(millis(call, "FromTime", 0), isInspection ? times.earliestMillis() : 0);
-            long to = millis(call, "ToTime", nextSecond(now));
-            check(from, to, nextSecond(now), times);
+            long nextSecond = GroupTime.nextSecond(now);
+            long to = millis(call, "ToTime", nextSecond);
+            check(from, to, nextSecond, times);
             Archive archive = times.archive(backups.pool().get(), table);
             ChangeJob work = new ChangeJob(
                     request.kind(),
@@ -121,11 +123,6 @@ record StartChangeJob(Tables tables, Backups backups, Function<Structure, Change
             throw invalid(times.describe(gap) + ". The changes since " + Instant.ofEpochMilli(from)
                     + " are therefore incomplete");
         }
-    }
-
-    /** The first recovery point that has every change up to a time. */
-    static long nextSecond(long millis) {
-        return (millis / SECOND_MILLIS + 1) * SECOND_MILLIS;
     }
 
     private static long millis(Call call, String member, long otherwise) {

@@ -9,6 +9,7 @@ import dev.tepui.storage.feature.backup.file.ArchiveCursor;
 import dev.tepui.storage.feature.backup.file.ArchiveReader;
 import dev.tepui.storage.feature.backup.file.NetChange;
 import dev.tepui.storage.feature.importexport.bulk.BulkPutAccess;
+import dev.tepui.storage.group.statemachine.state.GroupTime;
 import dev.tepui.storage.model.catalogue.Archive;
 import dev.tepui.storage.model.catalogue.ChangeJob;
 import dev.tepui.storage.model.catalogue.Job;
@@ -86,7 +87,7 @@ final class UndoAttempt implements ItemLoader.Target<UndoAttempt.Repair> {
         table = parts.tableOf(work);
         indexes = LocalIndexes.of(table, parts.collectionMaxBytes());
         loader = new ItemLoader<>(parts.runner(), Work.BULK_PUT, new LoadWindow(), this);
-        untilMillis = StartChangeJob.nextSecond(job.beganAtMillis());
+        untilMillis = GroupTime.nextSecond(job.beganAtMillis());
     }
 
     ChangeReport run() throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.tepui.storage.model.catalogue;
 import dev.tepui.storage.model.item.Bytes;
 import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,6 +61,11 @@ public record ChangeJob(
     /** Whether a job is an undo, and not a dry run or another kind of work. */
     public static boolean isUndo(Job job) {
         return job.work() instanceof ChangeJob changes && changes.kind == Kind.UNDO;
+    }
+
+    @Override
+    public Duration retention() {
+        return kind == Kind.UNDO ? Duration.ofDays(7) : Duration.ofHours(1);
     }
 
     /** The latest recovery point that a part needs. */

@@ -3,6 +3,7 @@ package dev.tepui.storage.model.catalogue;
 import dev.tepui.storage.model.identity.Account;
 import dev.tepui.storage.model.table.Table;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -110,6 +111,11 @@ public record Job(
         /** Whether a member runs only one part of the job at a time. */
         default boolean runsPartsInTurn() {
             return false;
+        }
+
+        /** How long the catalogue keeps the finished job. Source: DynamoDB, for exports and imports. */
+        default Duration retention() {
+            return Duration.ofDays(90);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.tepui.storage.feature.importexport.bulk;
 import dev.tepui.storage.background.job.JobCommands;
 import dev.tepui.storage.background.job.JobFailedException;
 import dev.tepui.storage.background.job.JobWork;
+import dev.tepui.storage.background.job.JobWork.Lane;
 import dev.tepui.storage.background.runner.BackgroundRunner;
 import dev.tepui.storage.model.catalogue.BulkProgress;
 import dev.tepui.storage.model.catalogue.BulkPut;
@@ -65,6 +66,11 @@ public final class BulkPutJob implements JobWork {
     @Override
     public boolean isReady(Job job, int part) {
         return part == 0 || progress(job).input() != null || job.stopReason() != null;
+    }
+
+    @Override
+    public Lane lane(boolean isFinalStep) {
+        return isFinalStep ? Lane.GENERAL : Lane.BULK_PUTS;
     }
 
     @Override

@@ -34,7 +34,6 @@ public record UndoTransition(int group) {
     private static final int REPAIRED = 'r';
     private static final int WRITTEN = 'w';
     private static final byte[] NOTHING = new byte[0];
-    private static final long SECOND_MILLIS = 1_000;
 
     /** The size of the replaced items at which an entry ends early, because they are copied into change records. */
     private static final int OLD_ITEMS_MAX_BYTES = 1 << 20;
@@ -59,7 +58,7 @@ public record UndoTransition(int group) {
         return switch (command) {
             case Command.WatchWrites(var table, var undo)
             when undo > watch.undo() -> {
-                long nextSecond = (new GroupTime(group).of(step.before()) / SECOND_MILLIS + 1) * SECOND_MILLIS;
+                long nextSecond = GroupTime.nextSecond(new GroupTime(group).of(step.before()));
                 replace(table, statistics, new Watch(undo, nextSecond), step);
                 yield new Reply.WatchedFrom(nextSecond);
             }

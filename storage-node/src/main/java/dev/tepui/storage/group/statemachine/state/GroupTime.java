@@ -32,6 +32,11 @@ public record GroupTime(int group) {
         return millis;
     }
 
+    /** The first recovery point that has every change up to a time. */
+    public static long nextSecond(long millis) {
+        return Math.ceilDiv(millis + 1, 1_000) * 1_000;
+    }
+
     /** Advances the time to at least {@code millis} and returns the resulting time. */
     public long raise(ApplyContext step, long millis) {
         long before = of(step.before());
