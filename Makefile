@@ -53,7 +53,7 @@ dist: ## Build the release files in dist/; VERSION=1.2.3, REGISTRY=registry.exam
 test-dist: ## Install and use the release files in dist/; PARTS selects from checksums, archives, maven and kubernetes
 	@build/test-dist $(PARTS)
 
-bench: ## Run the benchmarks (under half an hour); SIZE=manual (the figures of the manual), peers (against etcd, under 20 minutes), variants (against the builds or settings in VARIANTS), targets (under 18 minutes), isolation (under 20 minutes), disks (against PostgreSQL), groups, flat, cells, tables, tenants, data, transactions, deliveries, sinks, freshness, backups, jobs (whole tables, against PostgreSQL), bulk, security, global, dax, vectors, graph or control-plane
+bench: ## Run the benchmarks (under half an hour); SIZE=manual (the figures of the manual), peers (against etcd, under 20 minutes), variants (against the builds or settings in VARIANTS), targets (under 18 minutes), isolation (under 20 minutes), disks (against PostgreSQL), groups, flat, cells, tables, tenants, data, transactions, deliveries, sinks, freshness, backups, jobs and copies (whole tables, against PostgreSQL), bulk, security, global, dax, vectors, graph or control-plane
 	@build/bench $(SIZE)
 
 crds: ## Generate the custom resource definitions in crds/ and the chart from the Java model

@@ -7,6 +7,7 @@ import dev.tepui.e2e.bench.scenario.BackupCosts;
 import dev.tepui.e2e.bench.scenario.BulkPutCosts;
 import dev.tepui.e2e.bench.scenario.CellScaling;
 import dev.tepui.e2e.bench.scenario.Comparison;
+import dev.tepui.e2e.bench.scenario.CopyComparison;
 import dev.tepui.e2e.bench.scenario.DataSizeScaling;
 import dev.tepui.e2e.bench.scenario.DiskLatencies;
 import dev.tepui.e2e.bench.scenario.Freshness;
@@ -57,6 +58,7 @@ import java.util.stream.Stream;
  *   <li>{@code freshness} measures how soon reads reflect a write;
  *   <li>{@code backups} compares backups and restores with writes;
  *   <li>{@code jobs} compares imports, restores, backfills, scans and expiry with PostgreSQL;
+ *   <li>{@code copies} does the same for the jobs that copy a table item by item;
  *   <li>{@code bulk} compares bulk puts with BatchWriteItem;
  *   <li>{@code security} compares secured members with unsecured ones;
  *   <li>{@code global} compares two-region tables with single-region tables;
@@ -131,12 +133,13 @@ public final class BenchmarkMain {
             case FRESHNESS -> new Freshness(size).run(targets.tepui(3));
             case BACKUPS -> new BackupCosts(size).run(targets.tepui(1));
             case JOBS -> JobComparison.run(targets, size);
+            case COPIES -> CopyComparison.run(targets, size);
             case BULK_PUTS -> new BulkPutCosts(targets, size).run();
             case SECURITY -> new SecurityCosts(targets, size).run();
             case ACCELERATOR -> new AcceleratorCosts(targets, size).run();
             case VECTORS -> new VectorCosts(targets, size).run();
             case GRAPH -> new HnswCosts(targets, size).run();
-            case REGIONS -> new RegionCosts(size).run(targets.regions());
+            case REGIONS -> new RegionCosts(size).run(targets.regions(1));
         };
     }
 }

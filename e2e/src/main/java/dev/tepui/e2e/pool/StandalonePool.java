@@ -146,6 +146,11 @@ public final class StandalonePool implements AutoCloseable {
         dataDirectories = byName;
     }
 
+    /** Returns the directory of a bucket in the object store, and creates it. */
+    public Path bucket(String name) throws IOException {
+        return Files.createDirectories(directory.resolve("objects").resolve(name));
+    }
+
     /** The data directory of a member. */
     public Path dataDirectory(int index) {
         return dataDirectories.apply(members.get(index).name());

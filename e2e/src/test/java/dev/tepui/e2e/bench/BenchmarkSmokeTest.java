@@ -236,6 +236,14 @@ class BenchmarkSmokeTest {
         assertThat(report(Size.JOBS_SMOKE)).contains("| Import gzip JSON |", "| Restore |", "| Enable TTL |");
     }
 
+    @Slow
+    @Test
+    void shouldCompareCopiesWithPostgresql() throws IOException {
+        Prerequisites.orSkip(PostgresCluster::binaries);
+
+        assertThat(report(Size.COPIES_SMOKE)).contains("| Bulk put |", "| Add a region |");
+    }
+
     /** Runs a benchmark on its own targets, because several benchmarks create tables with the same name. */
     private static String report(Size size) throws IOException {
         try (Targets own = Targets.shared(ProjectFiles.find(), Files.createTempDirectory(work, "own"))) {

@@ -17,6 +17,10 @@ import java.util.stream.LongStream;
 public record VectorTable(String name, boolean isIndexed, Embeddings embeddings) {
     private static final String INDEX = "nearest";
 
+    private static final String DEFINITION = """
+            {"IndexName": "%s", "VectorAttribute": {"AttributeName": "embedding"}, "Dimensions": %d,
+             "DistanceFunction": "COSINE", "Projection": {"ProjectionType": "ALL"}}""".formatted(INDEX, Embeddings.DIMENSIONS);
+
     /** The size of a typical page of results. */
     private static final int NEAREST = 10;
 
@@ -30,14 +34,18 @@ public record VectorTable(String name, boolean isIndexed, Embeddings embeddings)
     private static final Pattern ITEM_COUNT = Pattern.compile("\"ItemCount\":(\\d+)");
 
     public Workload create() {
-        String index = ",\"VectorIndexes\":[{\"IndexName\":\"" + INDEX
-                + "\",\"VectorAttribute\":{\"AttributeName\":\"embedding\"},\"Dimensions\":" + Embeddings.DIMENSIONS
-                + ",\"DistanceFunction\":\"COSINE\",\"Projection\":{\"ProjectionType\":\"ALL\"}}]";
+        String index = ",\"VectorIndexes\":[" + DEFINITION + "]";
         return Workload.forOperation(
                 "CreateTable",
                 n -> "{\"TableName\":\"" + name + "\",\"AttributeDefinitions\":[{\"AttributeName\":\"pk\","
                         + "\"AttributeType\":\"S\"}],\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}],"
                         + "\"BillingMode\":\"PAY_PER_REQUEST\"" + (isIndexed ? index : "") + "}");
+    }
+
+    public Workload addIndex() {
+        return Workload.forOperation(
+                "UpdateTable",
+                n -> "{\"TableName\":\"" + name + "\",\"VectorIndexUpdates\":[{\"Create\":" + DEFINITION + "}]}");
     }
 
     public Workload describe() {

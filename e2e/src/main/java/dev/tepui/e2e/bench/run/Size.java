@@ -58,6 +58,8 @@ public record Size(
         BACKUPS,
         /** Jobs on whole tables against PostgreSQL. */
         JOBS,
+        /** The jobs that copy a table item by item, against PostgreSQL. */
+        COPIES,
         /** Bulk puts against BatchWriteItem. */
         BULK_PUTS,
         /** Secured members against unsecured ones. */
@@ -265,6 +267,12 @@ public record Size(
     /** Smoke test of {@link #JOBS}. */
     public static final Size JOBS_SMOKE = new Size(Subject.JOBS, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
 
+    /** Copies of a table of 100,000 items. */
+    static final Size COPIES = new Size(Subject.COPIES, NEXT_TO_NOTHING, BLINK, List.of(100_000L));
+
+    /** Smoke test of {@link #COPIES}. */
+    public static final Size COPIES_SMOKE = new Size(Subject.COPIES, NEXT_TO_NOTHING, BLINK, List.of(1_000L));
+
     /** Bulk puts on one and on three members. */
     static final Size BULK = new Size(Subject.BULK_PUTS, NEXT_TO_NOTHING, BLINK, List.of(100_000L, 1_000_000L));
 
@@ -389,6 +397,8 @@ public record Size(
             case "backups-smoke" -> BACKUPS_SMOKE;
             case "jobs" -> JOBS;
             case "jobs-smoke" -> JOBS_SMOKE;
+            case "copies" -> COPIES;
+            case "copies-smoke" -> COPIES_SMOKE;
             case "bulk" -> BULK;
             case "bulk-smoke" -> BULK_SMOKE;
             case "security" -> SECURITY;
@@ -406,7 +416,7 @@ public record Size(
                 throw new IllegalArgumentException("unknown SIZE " + name
                         + "; use full, manual, smoke, vectors-fewer, data-less, disks-large, peers-long, variants,"
                         + " or one of peers, disks, groups, targets, flat, cells, tables, tenants, data,"
-                        + " jobs, transactions,"
+                        + " jobs, copies, transactions,"
                         + " deliveries, sinks, freshness, backups, bulk, security, global, dax, isolation,"
                         + " vectors and graph, optionally with the suffix -smoke");
         };

@@ -69,7 +69,12 @@ public final class BulkPutCosts {
         writeInput(Files.createDirectories(bucket.resolve(bulk.table())), bulk);
         Cost batches = time(pool, () -> loader.fill(batched, 0));
         add(pool, items, "BatchWriteItem", batches, batches);
-        add(pool, items, "bulk put", time(pool, () -> put(pool, bulk)), batches);
+        add(
+                pool,
+                items,
+                "bulk put",
+                time(pool, () -> put(pool, BUCKET, bulk.table(), bulk.table(), bulk.items())),
+                batches);
     }
 
     /** Writes gzip-compressed DynamoDB JSON, as an export does. */
@@ -86,13 +91,14 @@ public final class BulkPutCosts {
         }
     }
 
-    private static void put(Target pool, Dataset data) throws IOException {
+    /** Puts the items of a folder into a table. */
+    static void put(Target pool, String bucket, String folder, String table, long items) throws IOException {
         Workload start = Workload.forOperation("StartBulkPutItems", n -> """
                 {"TableName": "%1$s", "ClientToken": "%1$s",
-                 "InputS3Configuration": {"S3Bucket": "%2$s", "S3KeyPrefix": "%1$s/",
+                 "InputS3Configuration": {"S3Bucket": "%2$s", "S3KeyPrefix": "%3$s/",
                    "InputFormat": "DYNAMODB_JSON", "InputCompressionType": "GZIP"},
                  "OutputS3Configuration": {"S3Bucket": "%2$s",
-                   "OutputType": ["ERROR"]}}""".formatted(data.table(), BUCKET));
+                   "OutputType": ["ERROR"]}}""".formatted(table, bucket, folder));
         // A newly bootstrapped pool does not know yet that all members support the feature.
         Matcher arn = ARN.matcher(SingleRequest.sendWhile(pool.address(), start.request(0), "have been upgraded"));
         if (!arn.find()) {
@@ -101,7 +107,7 @@ public final class BulkPutCosts {
         Workload describe = Workload.forOperation("DescribeBulkOperation", n -> "{" + arn.group() + "}");
         SingleRequest.awaitResponse(pool.address(), describe, response -> response.contains("\"EndTime\""), PATIENCE);
         String ended = SingleRequest.send(pool.address(), describe.request(0));
-        if (!ended.contains("\"COMPLETED\"") || !ended.contains("\"ProcessedItemCount\":" + data.items() + ",")) {
+        if (!ended.contains("\"COMPLETED\"") || !ended.contains("\"ProcessedItemCount\":" + items + ",")) {
             throw new IOException("the bulk put has not written all items: " + ended);
         }
     }

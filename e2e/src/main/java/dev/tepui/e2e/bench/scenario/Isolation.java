@@ -5,6 +5,7 @@ import static dev.tepui.e2e.bench.report.IsolationReport.format;
 import dev.tepui.e2e.bench.load.Dataset;
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
+import dev.tepui.e2e.bench.load.Orders;
 import dev.tepui.e2e.bench.load.RandomItems;
 import dev.tepui.e2e.bench.load.SingleRequest;
 import dev.tepui.e2e.bench.load.Workload;
@@ -95,12 +96,14 @@ public final class Isolation {
         // Before the table gets indexes.
         scenarios.put("restore", this::restore);
         scenarios.put("backfill", this::backfill);
+        scenarios.put("import", this::importTable);
         scenarios.put("batches", this::batches);
         scenarios.put("expiry", this::expiry);
         scenarios.put("sinks", this::sinks);
         scenarios.put("tenants", () -> TenantFlood.run(targets, size, report));
-        // Last, because the new process is cold.
+        // Last, because the new processes are cold.
         scenarios.put("rebuild", this::rebuild);
+        scenarios.put("move", this::move);
         select(scenarios, Objects.requireNonNullElse(names, ""));
         warmUp();
         for (Scenario scenario : scenarios.values()) {
@@ -215,6 +218,16 @@ public final class Isolation {
         during("Another table is restored", restored, members(), size.measured());
     }
 
+    private void importTable() throws IOException {
+        Orders orders = new Orders(size.items().getFirst(), 500, false);
+        orders.writeJson(pool.members().bucket("imports").resolve("imported"));
+        CompletableFuture<?> imported = Concurrently.start(() -> {
+            new TableJobs(pool.target()).importTable("imports", "imported", orders.items());
+            return null;
+        });
+        during("Another table is imported", imported, members(), size.measured());
+    }
+
     private void batches() throws IOException {
         new DatasetLoader(pool.target()).create(large.keys());
         send(large.load(), Load.closed(BATCH_CONNECTIONS, size.steady()));
@@ -273,6 +286,21 @@ public final class Isolation {
                 "A member is rebuilt",
                 rebuilt,
                 members().subList(0, lost),
+                size.measured().multipliedBy(6));
+    }
+
+    private void move() throws IOException {
+        jobTable();
+        List<InetSocketAddress> serving = members();
+        pool.addCell();
+        CompletableFuture<?> moved = Concurrently.start(() -> {
+            pool.members().awaitPlacement(2, PATIENCE);
+            return null;
+        });
+        during(
+                "A group splits and moves to a new cell",
+                moved,
+                serving,
                 size.measured().multipliedBy(6));
     }
 

@@ -3,84 +3,89 @@ package dev.tepui.e2e.bench.scenario;
 import dev.tepui.e2e.bench.load.Orders;
 import dev.tepui.e2e.bench.report.MarkdownTable;
 import dev.tepui.e2e.bench.run.Size;
-import dev.tepui.e2e.bench.system.IdleThreshold;
 import dev.tepui.e2e.bench.system.ManagedPool;
 import dev.tepui.e2e.bench.system.PostgresCluster;
-import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
+import dev.tepui.e2e.bench.system.VolumePool;
+import dev.tepui.e2e.pool.StandalonePool;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Compares jobs on whole tables with PostgreSQL and two quorum standbys, without clients. The systems take turns. The
- * environment variables {@code ITEM_BYTES}, {@code INDEXES} and {@code SKEWED} change the data.
+ * environment variables {@code ITEM_BYTES}, {@code INDEXES} and {@code SKEWED} change the data, and {@code CELLS},
+ * {@code VOLUMES} and {@code VARIANTS} the pool.
  */
 public final class JobComparison {
 
     private static final String BUCKET = "jobs";
-    private static final String CREATE = "CREATE TABLE %s (pk text, sk text, item jsonb, PRIMARY KEY (pk, sk));";
     private static final String SERIAL = "SET max_parallel_workers_per_gather = 0; ";
     private static final int EXPIRING_MAX = 100_000;
-
-    /** The duration of a job, and the CPU time of all members. */
-    private record Cost(double seconds, double cpuSeconds) {}
 
     private final Orders orders;
     private final Orders expiring;
     private final List<String> indexKeys;
-    private final Target pool;
+    private final StandalonePool members;
     private final TableJobs jobs;
     private final PostgresCluster postgres;
-    private final MarkdownTable results =
-            new MarkdownTable("Job", "Tepui s", "Tepui CPU s", "PostgreSQL s", "Tepui ÷ PostgreSQL", "Target");
+    private final JobTimer timer;
 
-    private JobComparison(long items, Target pool, PostgresCluster postgres) {
-        Map<String, String> environment = System.getenv();
-        int itemBytes = Integer.parseInt(environment.getOrDefault("ITEM_BYTES", "500"));
-        orders = new Orders(items, itemBytes, environment.containsKey("SKEWED"));
+    private JobComparison(long items, StandalonePool members, JobTimer timer) {
+        int itemBytes = setting("ITEM_BYTES", 500);
+        orders = new Orders(items, itemBytes, System.getenv("SKEWED") != null);
         expiring = new Orders(Math.min(items, EXPIRING_MAX), itemBytes, false);
-        indexKeys = Orders.INDEX_KEYS.subList(0, Integer.parseInt(environment.getOrDefault("INDEXES", "1")));
-        this.pool = pool;
-        this.postgres = postgres;
-        jobs = new TableJobs(pool);
+        indexKeys = Orders.INDEX_KEYS.subList(0, setting("INDEXES", 1));
+        this.members = members;
+        this.timer = timer;
+        postgres = timer.postgres();
+        jobs = new TableJobs(timer.pool());
+    }
+
+    private static int setting(String name, int otherwise) {
+        return Integer.parseInt(System.getenv().getOrDefault(name, Integer.toString(otherwise)));
     }
 
     /** Returns the results as Markdown. */
     public static String run(Targets targets, Size size) throws IOException {
-        try (ManagedPool pool = targets.managedPool(BUCKET, Map.of());
+        long items = size.items().getFirst();
+        if (System.getenv("VOLUMES") != null) {
+            try (VolumePool pool = targets.poolOnVolumes(targets.firstVariant());
+                    PostgresCluster postgres = targets.postgres(0)) {
+                JobTimer timer = new JobTimer(pool.managed().target(), pool::settle, postgres, JobTimer.newResults());
+                return new JobComparison(items, pool.members(), timer).run();
+            }
+        }
+        try (ManagedPool pool = targets.managedCells(BUCKET, setting("CELLS", 1));
                 PostgresCluster postgres = targets.plainPostgres()) {
-            JobComparison comparison = new JobComparison(size.items().getFirst(), pool.target(), postgres);
-            comparison.load(targets.newDirectory(BUCKET + "/objects/" + BUCKET));
-            comparison.scan();
-            comparison.restore();
-            comparison.expire();
-            return comparison.results + comparison.queue();
+            return new JobComparison(
+                            items, pool.members(), new JobTimer(pool.target(), postgres, JobTimer.newResults()))
+                    .run();
         }
     }
 
-    private void load(Path bucket) throws IOException {
+    private String run() throws IOException {
+        load();
+        scan();
+        restore();
+        expire();
+        return timer.results() + queue();
+    }
+
+    private void load() throws IOException {
+        PostgresJobs theirs = new PostgresJobs(postgres);
         for (Map.Entry<String, Orders> table :
                 Map.of("orders", orders, "expiring", expiring).entrySet()) {
-            table.getValue().writeJson(bucket.resolve(table.getKey()));
-            table.getValue().writeRows(postgres.directory().resolve(table.getKey()));
-            postgres.sql(CREATE.formatted(table.getKey()));
+            table.getValue().writeJson(members.bucket(BUCKET).resolve(table.getKey()));
+            theirs.prepare(table.getKey(), table.getValue());
         }
         jobs.importTable(BUCKET, "expiring", expiring.items());
-        postgres.sql(copy("expiring"));
-        compare(
+        theirs.load("expiring");
+        timer.compare(
                 "Import gzip JSON",
-                0.75,
                 () -> jobs.importTable(BUCKET, "orders", orders.items()),
-                () -> postgres.sql(copy("orders")));
+                () -> theirs.load("orders"));
         postgres.sql("VACUUM ANALYZE orders");
-    }
-
-    private String copy(String table) {
-        return "COPY %s FROM PROGRAM 'gzip -dc %s/*'"
-                .formatted(table, postgres.directory().resolve(table));
     }
 
     private void scan() throws IOException {
@@ -102,17 +107,16 @@ public final class JobComparison {
             ours.run();
             postgres.sql(SERIAL + query);
         }
-        Cost cost = measure(ours);
-        double theirs = measure(() -> postgres.sql(SERIAL + query)).seconds();
-        add(name, cost, theirs, cost.cpuSeconds() / theirs, 2.5);
+        JobTimer.Cost cost = timer.measure(ours);
+        double theirs = timer.measure(() -> postgres.sql(SERIAL + query)).seconds();
+        timer.add(name, cost, theirs, cost.cpuSeconds() / theirs);
     }
 
     private void restore() throws IOException {
         // PostgreSQL cannot include an item of several kilobytes in an index.
         String included = orders.itemBytes() < 2_000 ? " INCLUDE (pk, sk, item)" : "";
-        compare(
+        timer.compare(
                 "Add global indexes of all attributes",
-                0.75,
                 () -> jobs.addIndexes("orders", indexKeys, orders.items()),
                 () -> indexKeys.forEach(
                         key -> postgres.sql("CREATE INDEX ON orders ((item->>'" + key + "'))" + included)));
@@ -120,34 +124,43 @@ public final class JobComparison {
         postgres.dump("orders");
         jobs.delete("orders");
         postgres.sql("DROP TABLE orders");
-        compare("Restore", 0.5, () -> jobs.restore(backup, "plain", orders.items(), 0), () -> postgres.restore(false));
+        timer.compare("Restore", () -> jobs.restore(backup, "plain", orders.items(), 0), () -> postgres.restore(false));
         jobs.delete("plain");
         postgres.sql("DROP TABLE orders");
-        compare(
+        timer.compare(
                 "Restore with those indexes",
-                0.75,
                 () -> jobs.restore(backup, "indexed", orders.items(), indexKeys.size()),
                 () -> postgres.restore(true));
     }
 
-    /** Items are deleted while TTL is being enabled, so the second job includes the first. */
+    /** The API reports TTL as enabled at once. The admin API does so when the expiry of every item is indexed. */
     private void expire() throws IOException {
-        Cost indexing = measure(() -> postgres.sql("CREATE INDEX ON expiring (((item->>'expires')::bigint))"));
-        Cost deleting = measure(() -> postgres.sql(
-                "DELETE FROM expiring WHERE (item->>'expires')::bigint < extract(epoch FROM now())::bigint"));
-        Cost enabled = measure(() -> jobs.enableTimeToLive("expiring"));
-        Cost rest = time(() -> jobs.awaitComplete("expiring", 0, 0));
-        Cost expired = new Cost(enabled.seconds() + rest.seconds(), enabled.cpuSeconds() + rest.cpuSeconds());
-        add("Enable TTL", enabled, indexing.seconds(), enabled.seconds() / indexing.seconds(), 10);
-        double theirs = indexing.seconds() + deleting.seconds();
-        add("Enable TTL and expire all items", expired, theirs, expired.seconds() / theirs, 10);
+        TableDeclarations admin = new TableDeclarations(members);
+        admin.pauseExpiry(true);
+        timer.compare(
+                "Enable TTL",
+                () -> {
+                    jobs.enableTimeToLive("expiring");
+                    admin.await(
+                            "expiring",
+                            state -> state.at("/timeToLive/status").asText().equals("ENABLED"));
+                },
+                () -> postgres.sql("CREATE INDEX ON expiring (((item->>'expires')::bigint))"));
+        timer.compare(
+                "Expire all items",
+                () -> {
+                    admin.pauseExpiry(false);
+                    jobs.awaitComplete("expiring", 0, 0);
+                },
+                () -> postgres.sql(
+                        "DELETE FROM expiring WHERE (item->>'expires')::bigint < extract(epoch FROM now())::bigint"));
     }
 
     private String queue() throws IOException {
         MarkdownTable costs = new MarkdownTable("Items that have passed through a queue", "CPU µs per Query");
         int passed = 0;
         int queries = (int) Math.min(10_000, expiring.items() / 10);
-        jobs.createQueue("queue");
+        jobs.create("queue");
         jobs.queryOldest("queue", 2 * queries);
         for (long items : List.of(expiring.items() / 5, 2 * expiring.items())) {
             jobs.passThroughQueue("queue", passed, (int) items);
@@ -155,36 +168,11 @@ public final class JobComparison {
             costs.add(
                     "%,d | %.0f",
                     items,
-                    1e6 * measure(() -> jobs.queryOldest("queue", queries)).cpuSeconds() / queries);
+                    1e6
+                            * timer.measure(() -> jobs.queryOldest("queue", queries))
+                                    .cpuSeconds()
+                            / queries);
         }
         return costs.toString();
-    }
-
-    private void compare(String name, double target, BackupCosts.Step ours, BackupCosts.Step theirs)
-            throws IOException {
-        Cost cost = measure(ours);
-        double seconds = measure(theirs).seconds();
-        add(name, cost, seconds, cost.seconds() / seconds, target);
-    }
-
-    private void add(String name, Cost ours, double theirSeconds, double ratio, double target) {
-        results.add(
-                "%s | %.2f | %.2f | %.2f | %.2f | %s",
-                name, ours.seconds(), ours.cpuSeconds(), theirSeconds, ratio, target);
-    }
-
-    private Cost measure(BackupCosts.Step step) throws IOException {
-        postgres.settle();
-        IdleThreshold.POOL_SETTLED.await(pool);
-        return time(step);
-    }
-
-    private Cost time(BackupCosts.Step step) throws IOException {
-        Duration cpuBefore = pool.usage().cpu();
-        long began = System.nanoTime();
-        step.run();
-        return new Cost(
-                (System.nanoTime() - began) / 1e9,
-                pool.usage().cpu().minus(cpuBefore).toNanos() / 1e9);
     }
 }

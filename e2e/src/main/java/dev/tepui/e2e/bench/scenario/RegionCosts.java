@@ -4,7 +4,6 @@ import dev.tepui.e2e.bench.load.Dataset;
 import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.SequentialConnection;
-import dev.tepui.e2e.bench.load.SingleRequest;
 import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.DatasetLoader;
@@ -69,7 +68,7 @@ public final class RegionCosts {
                 Target there = target(THERE, pools)) {
             new DatasetLoader(here).create(plain);
             new DatasetLoader(here).create(shared);
-            share(here, there);
+            new TableJobs(here).addRegion(shared.table(), THERE);
             // Measure the plain table last: a JVM keeps getting faster, and that must not favour the global table.
             Cost both = cost(here, there, shared);
             Cost alone = cost(here, there, plain);
@@ -97,17 +96,6 @@ public final class RegionCosts {
     private static Target target(String region, JoinedPools pools) {
         StandalonePool pool = pools.pool(region);
         return new Target(region, pool.addresses(), pool.processes(), Duration.ZERO, () -> {});
-    }
-
-    /** Adds a replica of the table in the second region. */
-    private void share(Target here, Target there) throws IOException {
-        Workload update = Workload.forOperation(
-                "UpdateTable",
-                n -> "{\"TableName\":\"" + shared.table() + "\",\"ReplicaUpdates\":[{\"Create\":{\"RegionName\":\""
-                        + there.name() + "\"}}]}");
-        SingleRequest.send(here.address(), update.request(0));
-        SingleRequest.awaitResponse(
-                here.address(), shared.describeTable(), response -> response.contains("\"ReplicaStatus\":\"ACTIVE\""));
     }
 
     /** The cost of writes to a table in both regions, including all background work that they cause. */

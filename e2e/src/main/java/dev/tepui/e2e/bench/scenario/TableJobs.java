@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 /** The jobs on whole tables, through the API of a pool. Each method returns when its job is complete. */
 record TableJobs(Target pool) {
 
-    private static final Duration PATIENCE = Duration.ofHours(2);
-    private static final String KEY = """
+    static final Duration PATIENCE = Duration.ofHours(2);
+    static final String KEY = """
             "AttributeDefinitions": [{"AttributeName": "pk", "AttributeType": "S"},
               {"AttributeName": "sk", "AttributeType": "S"}], "BillingMode": "PAY_PER_REQUEST",
             "KeySchema": [{"AttributeName": "pk", "KeyType": "HASH"}, {"AttributeName": "sk", "KeyType": "RANGE"}]""";
@@ -62,6 +62,16 @@ record TableJobs(Target pool) {
         send("DeleteTable", "{\"TableName\": \"" + table + "\"}");
     }
 
+    void addRegion(String table, String region) throws IOException {
+        send("UpdateTable", """
+                {"TableName": "%s", "ReplicaUpdates": [{"Create": {"RegionName": "%s"}}]}""".formatted(table, region));
+        SingleRequest.awaitResponse(
+                pool.address(),
+                describe(table),
+                response -> response.contains("\"ReplicaStatus\":\"ACTIVE\""),
+                PATIENCE);
+    }
+
     /** Reads all pages, and checks the number of results. */
     void scan(String table, String members, long expected) throws IOException {
         long count = 0;
@@ -86,8 +96,6 @@ record TableJobs(Target pool) {
         send("UpdateTimeToLive", """
                 {"TableName": "%s",
                  "TimeToLiveSpecification": {"AttributeName": "expires", "Enabled": true}}""".formatted(table));
-        Workload describe = Workload.forOperation("DescribeTimeToLive", n -> "{\"TableName\": \"" + table + "\"}");
-        SingleRequest.awaitResponse(pool.address(), describe, response -> response.contains("\"ENABLED\""), PATIENCE);
     }
 
     /** Waits until the table and its indexes are active, and each has that many items. */
@@ -101,7 +109,7 @@ record TableJobs(Target pool) {
                 PATIENCE);
     }
 
-    void createQueue(String table) throws IOException {
+    void create(String table) throws IOException {
         send("CreateTable", "{\"TableName\": \"" + table + "\", " + KEY + "}");
         awaitComplete(table, 0, 0);
     }

@@ -127,7 +127,7 @@ public final class VectorCosts {
         }
     }
 
-    private static void create(Target pool, VectorTable table) throws IOException {
+    static void create(Target pool, VectorTable table) throws IOException {
         SingleRequest.send(pool.address(), table.create().request(0));
         SingleRequest.awaitResponse(
                 pool.address(), table.describe(), response -> response.contains("\"TableStatus\":\"ACTIVE\""));
@@ -138,7 +138,7 @@ public final class VectorCosts {
      *
      * @return false if loading was aborted because it would take too long
      */
-    private static boolean load(Target pool, VectorTable table, long from, long to) throws IOException {
+    static boolean load(Target pool, VectorTable table, long from, long to) throws IOException {
         LoadGenerator generator = new LoadGenerator(pool.address(), table.load(), from / Dataset.BATCH);
         long started = System.nanoTime();
         long done = from;

@@ -219,6 +219,12 @@ public final class PostgresCluster implements AutoCloseable {
         run("", "pg_restore", "--use-list=contents", "--exit-on-error", "--dbname=" + url(port), "dump");
     }
 
+    /** Copies a table into another over a connection, as the first copy of logical replication does. */
+    public void copy(String from, String to) {
+        sql("COPY %s TO PROGRAM '%s -X \"%s\" --command=\"COPY %s FROM STDIN\"'"
+                .formatted(from, binaries.resolve("psql"), url(port), to));
+    }
+
     /** Runs statements, and returns their output. */
     public String sql(String statements) {
         return run(statements, "psql", "-XAtq", "--set=ON_ERROR_STOP=1", url(port))

@@ -109,6 +109,11 @@ public final class Targets implements AutoCloseable {
                 .toList();
     }
 
+    /** The first of the {@link #variants}, or this build if there is none. */
+    public Variant firstVariant() {
+        return variants().stream().findFirst().orElseGet(() -> variant(""));
+    }
+
     public List<Variant> thisBuildAndVariants() {
         return Stream.concat(Stream.of(variant("")), variants().stream()).toList();
     }
@@ -188,9 +193,14 @@ public final class Targets implements AutoCloseable {
                 project, directory, 3, memberOptions(), SecurityLevel.DEFAULT.with(Map.of(), directory));
     }
 
-    /** Like {@link #sinkPool}, with one group, of the first of the {@link #variants} if there is one. */
+    /** Like {@link #sinkPool}, with one group and a CPU share for each member, of the {@link #firstVariant}. */
     public ManagedPool managedPool(String name, Map<String, String> settings) {
         return managedPool(name, 3, this::memberOptions, settings);
+    }
+
+    /** The same with a group for each cell. */
+    public ManagedPool managedCells(String name, int cells) {
+        return managedPool(name, 3 * cells, this::memberOptions, Map.of("TEPUI_GROUPS", Integer.toString(cells)));
     }
 
     /** Returns a new directory for data and logs. */
@@ -217,17 +227,20 @@ public final class Targets implements AutoCloseable {
 
     private ManagedPool managedPool(
             String name, int members, Function<ProjectFiles, List<String>> optionsOf, Map<String, String> settings) {
-        Variant variant = variants().stream().findFirst().orElseGet(() -> variant(""));
+        Variant variant = firstVariant();
         List<String> options = optionsOf.apply(variant.checkout());
         Map<String, String> environment = new HashMap<>(variant.environment());
         environment.putAll(settings);
         Path directory = work.resolve(name);
-        StandalonePool pool = StandalonePool.start(
-                variant.checkout(),
-                directory,
-                members,
-                options,
-                variant.security().with(environment, directory));
+        StandalonePool pool =
+                StandalonePool.prepare(directory, members, variant.security().with(environment, directory));
+        try {
+            pool.shareCpuEqually();
+            pool.start(variant.checkout(), options);
+        } catch (RuntimeException e) {
+            pool.close();
+            throw e;
+        }
         return new ManagedPool(pool, variant.checkout(), options);
     }
 
@@ -312,13 +325,13 @@ public final class Targets implements AutoCloseable {
         return server("Redis", port, log -> ChildProcess.start(command, Map.of(), work, log));
     }
 
-    /** Two joined pools of one member each, without added latency between them. The caller closes them. */
-    public JoinedPools regions() {
+    /** Two joined pools without mTLS, and without added latency between them. The caller closes them. */
+    public JoinedPools regions(int members) {
         Path directory = work.resolve("regions");
-        // A single member has no traffic with others to encrypt.
+
         Map<String, String> access =
                 SecurityLevel.SIGNATURES.with(Map.of(), directory).apply(List.of());
-        return JoinedPools.start(project, directory, 1, memberOptions(), access);
+        return JoinedPools.start(project, directory, members, memberOptions(), access);
     }
 
     /** A pool with the given memory per member; a shared pool keeps a pod's memory settings. */

@@ -17,7 +17,7 @@ public record Variant(String name, ProjectFiles checkout, SecurityLevel security
 
     /**
      * Parses {@code CHECKOUT,open,NAME=VALUE,…}. Each part is optional, and the checkout is relative to this one.
-     * {@code open} disables authentication and mTLS.
+     * {@code open} disables authentication and mTLS, and {@code encrypted} adds encryption at rest.
      */
     static Variant parse(String text, ProjectFiles project) {
         ProjectFiles checkout = project;
@@ -29,6 +29,8 @@ public record Variant(String name, ProjectFiles checkout, SecurityLevel security
                 environment.put(setting[0], setting[1]);
             } else if ("open".equals(part)) {
                 security = SecurityLevel.OPEN;
+            } else if ("encrypted".equals(part)) {
+                security = SecurityLevel.ENCRYPTION;
             } else {
                 checkout = new ProjectFiles(project.root().resolve(part).normalize());
             }
