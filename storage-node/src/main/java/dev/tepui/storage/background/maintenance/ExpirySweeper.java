@@ -131,9 +131,16 @@ public final class ExpirySweeper extends PeriodicWorker.Polling {
             // Under overload the first table gets most of the budget, so rotate which table is first.
             Collections.rotate(tables, turn++ % tables.size());
         }
+        long nextPollMillis = runner.nowMillis() + PERIOD_MILLIS;
         for (int group : led) {
             task.fork("group=" + group, () -> sweep(group, tables, now.getAsLong() / 1_000))
-                    .thenAccept(lag -> lags.put(group, lag));
+                    .thenAccept(lag -> {
+                        lags.put(group, lag);
+                        // A group that was busy has missed that poll, and would be idle until the one after it.
+                        if (runner.nowMillis() >= nextPollMillis) {
+                            task.wake();
+                        }
+                    });
         }
     }
 

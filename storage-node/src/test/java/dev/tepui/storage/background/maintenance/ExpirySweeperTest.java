@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tepui.storage.api.http.TestServer;
 import dev.tepui.storage.api.operation.InMemoryPool;
 import dev.tepui.storage.background.runner.BackgroundRunner;
+import dev.tepui.storage.model.command.Attempt;
+import dev.tepui.storage.model.command.Command;
+import dev.tepui.storage.model.command.Reply;
 import dev.tepui.storage.model.table.SweepSettings;
 import dev.tepui.storage.pool.request.admission.BackgroundBudget;
 import dev.tepui.storage.pool.request.placement.FakePoolTime;
+import dev.tepui.storage.pool.request.placement.ForwardingGroups;
 import dev.tepui.storage.pool.request.placement.Groups;
 import dev.tepui.storage.simulation.VirtualTime;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,12 +37,31 @@ class ExpirySweeperTest {
     private boolean clockIsKnown = true;
     private IntPredicate leads = group -> true;
     private ExpirySweeper sweeping;
+    private long millisPerItem;
+
+    /** Deletes one item at a time while that takes time. */
+    private final class SlowGroups implements ForwardingGroups {
+        @Override
+        public Groups groups() {
+            return pool;
+        }
+
+        @Override
+        public CompletionStage<Reply> write(int group, Command command, Attempt attemptOrNull) {
+            if (millisPerItem == 0 || !(command instanceof Command.DeleteExpired all)) {
+                return pool.write(group, command, attemptOrNull);
+            }
+            Command first = new Command.DeleteExpired(
+                    all.table(), all.nowSeconds(), all.positions().subList(0, 1), all.indexes());
+            return time.after(millisPerItem).thenCompose(later -> pool.write(group, first, attemptOrNull));
+        }
+    }
 
     @BeforeEach
     void create() {
         create("sessions");
         sweeping = new ExpirySweeper(
-                pool,
+                new SlowGroups(),
                 pool::current,
                 group -> leads.test(group),
                 group -> 0,
@@ -85,6 +109,17 @@ class ExpirySweeperTest {
         assertThat(items("sessions")).isZero();
         assertThat(deleted.get("sessions")).isEqualTo(60);
         assertThat(sweeping.lagSeconds()).isZero();
+    }
+
+    @Test
+    void shouldNotPauseWhileItemsAreDue() {
+        leads = group -> group == 0;
+        millisPerItem = 110;
+        put("sessions", 600, 0);
+
+        time.pass(11_000);
+
+        assertThat(deleted.get("sessions")).isBetween(85L, 100L);
     }
 
     @Test
