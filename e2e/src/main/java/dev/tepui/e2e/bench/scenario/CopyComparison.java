@@ -56,9 +56,10 @@ public final class CopyComparison {
             JobTimer timer = new JobTimer(pool.target(), postgres, results);
             importOrders(pool.members(), pool.target());
             bulkPut(timer);
-            sendSnapshot(pool.members(), timer);
-            migrate(pool.members(), timer);
             addVectorIndex(timer);
+            sendSnapshot(pool.members(), timer);
+            // Last, because its verification continues.
+            migrate(pool.members(), timer);
         }
         try (JoinedPools pools = targets.regions(3)) {
             joinRegion(pools);
