@@ -57,10 +57,15 @@ abstract class ConsensusContract {
             for (int keys = 1; keys <= 20; keys++) {
                 putMany(keys - 1, keys);
                 awaitContent(keys);
+
+                // Any member may have been the leader at that time.
+                String entry = "k" + (keys - 1) + "=v";
+                assertThat(MEMBERS)
+                        .filteredOn(member -> machine(member).arrived.contains(entry))
+                        .hasSizeGreaterThanOrEqualTo(2);
             }
 
             int follower = follower();
-            assertThat(Set.copyOf(machine(follower).arrived)).hasSize(20);
             assertThat(replica(follower).leader()).contains(address(leader()));
             assertThat(replica(follower).status().role()).isEqualTo("FOLLOWER");
             assertThat(propose(follower, "x=1")).isInstanceOf(Replica.Rejected.class);
