@@ -19,7 +19,8 @@ public record VectorTable(String name, boolean isIndexed, Embeddings embeddings)
 
     private static final String DEFINITION = """
             {"IndexName": "%s", "VectorAttribute": {"AttributeName": "embedding"}, "Dimensions": %d,
-             "DistanceFunction": "COSINE", "Projection": {"ProjectionType": "ALL"}}""".formatted(INDEX, Embeddings.DIMENSIONS);
+             "DistanceFunction": "COSINE", "Projection": {"ProjectionType": "ALL"}}
+            """.formatted(INDEX, Embeddings.DIMENSIONS);
 
     /** The size of a typical page of results. */
     private static final int NEAREST = 10;

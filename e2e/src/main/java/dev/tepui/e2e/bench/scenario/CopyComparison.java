@@ -85,7 +85,8 @@ public final class CopyComparison {
         TableDeclarations admin = new TableDeclarations(members);
         try (SinkReceivers receivers = new SinkReceivers(json -> {})) {
             String sink = """
-                    "streamSinks": [{"name": "copy", "url": "%s", "initialSnapshot": true}],""".formatted(receivers.url());
+                    "streamSinks": [{"name": "copy", "url": "%s", "initialSnapshot": true}],
+                    """.formatted(receivers.url());
             timer.compare(
                     "Initial snapshot of an HTTP sink",
                     () -> {

@@ -26,7 +26,8 @@ record PostgresJobs(PostgresCluster postgres) {
         postgres.sql("""
                 CREATE TEMPORARY TABLE input (LIKE %1$s);
                 %2$s;
-                INSERT INTO %1$s SELECT * FROM input ON CONFLICT (pk, sk) DO UPDATE SET item = excluded.item""".formatted(table, copy("input", files)));
+                INSERT INTO %1$s SELECT * FROM input ON CONFLICT (pk, sk) DO UPDATE SET item = excluded.item
+                """.formatted(table, copy("input", files)));
     }
 
     private String copy(String table, String files) {

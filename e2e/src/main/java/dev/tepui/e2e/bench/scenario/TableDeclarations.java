@@ -18,7 +18,8 @@ record TableDeclarations(StandalonePool pool) {
         JsonNode id = state(table).path("id");
         String owner = id.isMissingNode() ? "" : "\"takes\": " + id + ",";
         put("/v1/tables/" + table, """
-                {%2$s "resource": "%1$s", "definition": {%3$s "TableName": "%1$s", %4$s}}""".formatted(table, owner + settings, definition, TableJobs.KEY));
+                {%2$s "resource": "%1$s", "definition": {%3$s "TableName": "%1$s", %4$s}}
+                """.formatted(table, owner + settings, definition, TableJobs.KEY));
     }
 
     void pauseExpiry(boolean isPaused) throws IOException {
