@@ -108,10 +108,11 @@ public final class CopyComparison {
                 "source",
                 Map.of("AWS_ACCESS_KEY_ID", RequestSigner.KEY_ID, "AWS_SECRET_ACCESS_KEY", RequestSigner.SECRET)));
         InetSocketAddress source = members.addresses().getFirst();
+        String endpoint = "http://" + source.getHostString() + ":" + source.getPort();
         String migration = """
                 "migration": {"source": {"tableName": "%1$s", "region": "us-east-1", "endpoint": "%2$s",
                   "streamsEndpoint": "%2$s", "credentialsSecretName": "source"},
-                  "copy": {"maxReadCapacityUnits": 1000000}},""".formatted(SOURCE, "http://" + source.getHostString() + ":" + source.getPort());
+                  "copy": {"maxReadCapacityUnits": 1000000}},""".formatted(SOURCE, endpoint);
         TableDeclarations admin = new TableDeclarations(members);
         theirs.create("migrated");
         timer.compare(
