@@ -11,6 +11,8 @@ import dev.tepui.storage.task.Timeline;
  * An eventually consistent read that is sent to the leader because the local replica's log shows, or may contain, an
  * unapplied change of the data. During a leadership change it waits for the new leader or for the local replica to
  * catch up, but only briefly, since a stale response is better than none.
+ *
+ * <p>It completes with null if the local replica stops serving, as after a move, when no leader contacts it again.
  */
 final class FreshRead extends RoutedCall<ReadReply> {
     private final Read read;
@@ -24,6 +26,10 @@ final class FreshRead extends RoutedCall<ReadReply> {
 
     @Override
     void attempt(int number) {
+        if (!router.local().serves(group)) {
+            complete(null);
+            return;
+        }
         String leader = router.local().replica(group).flatMap(Replica::leader).orElse(null);
         boolean caughtUp = !router.local().mayMiss(group, read, router.targets().index(group));
         if (caughtUp || wait.isOver(leader)) {

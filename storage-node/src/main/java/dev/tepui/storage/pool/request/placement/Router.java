@@ -169,6 +169,9 @@ public final class Router implements Groups {
         CompletionStage<ReadReply> response = parts.local().mayMiss(group, read, targets.index(group))
                 ? start(new FreshRead(this, group, read, deadlineMillis, time))
                         .exceptionallyCompose(busy -> readLocally(group, read, time))
+                        .thenCompose(reply -> reply == null
+                                ? start(new NearRead(this, group, read, deadlineMillis, time))
+                                : CompletableFuture.completedFuture(reply))
                 : readLocally(group, read, time);
         // The local replica may be removed during the read; other members then have the group.
         return response.exceptionallyCompose(failure -> parts.local().serves(group)

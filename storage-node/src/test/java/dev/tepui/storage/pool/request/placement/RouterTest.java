@@ -111,7 +111,7 @@ class RouterTest {
 
         @Override
         public Optional<Replica> replica(int ofGroup) {
-            return Optional.of(replica);
+            return address.equals(withoutReplica) ? Optional.empty() : Optional.of(replica);
         }
 
         @Override
@@ -351,6 +351,22 @@ class RouterTest {
 
         group.lead("c0:1");
         assertThat(await(read)).isEqualTo(new ReadReply.ItemIs(item("c0:1")));
+    }
+
+    /** A replica that was removed from its group never learns of a leader again. */
+    @Test
+    void shouldStopWaitingForALeaderWhenTheLocalReplicaStopsServing() {
+        world(1);
+        behind = true;
+        group.lead(null);
+        CompletableFuture<ReadReply> read = routers.get(0).read(0, READ, false).toCompletableFuture();
+        time.pass(50);
+
+        withoutReplica = "a0:1";
+        group.lead("c0:1");
+        time.pass(400);
+
+        assertThat(read).isCompletedWithValue(new ReadReply.ItemIs(item("c0:1")));
     }
 
     /** The other members follow a new leader before it has applied the last entries of its predecessor. */
