@@ -1,14 +1,21 @@
 package dev.tepui.e2e.bench.scenario;
 
+import dev.tepui.e2e.bench.load.Dataset;
+import dev.tepui.e2e.bench.load.Load;
+import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Orders;
+import dev.tepui.e2e.bench.load.RandomItems;
 import dev.tepui.e2e.bench.report.MarkdownTable;
 import dev.tepui.e2e.bench.run.Size;
+import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.ManagedPool;
 import dev.tepui.e2e.bench.system.PostgresCluster;
+import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import dev.tepui.e2e.bench.system.VolumePool;
 import dev.tepui.e2e.pool.StandalonePool;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +29,8 @@ public final class JobComparison {
     private static final String BUCKET = "jobs";
     private static final String SERIAL = "SET max_parallel_workers_per_gather = 0; ";
     private static final int EXPIRING_MAX = 100_000;
+
+    private static final int WRITING_CONNECTIONS = 16;
 
     private final Orders orders;
     private final Orders expiring;
@@ -69,7 +78,7 @@ public final class JobComparison {
         scan();
         restore();
         expire();
-        return timer.results() + queue();
+        return timer.results() + queue() + readings();
     }
 
     private void load() throws IOException {
@@ -154,6 +163,27 @@ public final class JobComparison {
                 },
                 () -> postgres.sql(
                         "DELETE FROM expiring WHERE (item->>'expires')::bigint < extract(epoch FROM now())::bigint"));
+    }
+
+    /** Clients write expired items as fast as they can. */
+    private String readings() throws IOException {
+        RandomItems readings =
+                new RandomItems(Dataset.customers(10 * expiring.items()).named("readings"), Instant.now());
+        Target pool = timer.pool();
+        new DatasetLoader(pool).create(readings.keys());
+        jobs.enableTimeToLive(readings.keys().table());
+        MarkdownTable backlog = new MarkdownTable("Expired items written", "Items/s", "Items left");
+        LoadGenerator generator = new LoadGenerator(pool::addresses, readings.load(), 0).retryingThrottled();
+        for (int tenths = 1; tenths <= 5; tenths++) {
+            LoadGenerator.Result written =
+                    generator.run(Load.of(readings.batches() / 10, WRITING_CONNECTIONS, TableJobs.PATIENCE));
+            backlog.add(
+                    "%,d | %,.0f | %,d",
+                    tenths * expiring.items(),
+                    Dataset.BATCH * written.perSecond(),
+                    jobs.itemCount(readings.keys().table()));
+        }
+        return backlog.toString();
     }
 
     private String queue() throws IOException {
