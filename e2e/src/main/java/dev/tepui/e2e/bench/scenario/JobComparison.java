@@ -5,12 +5,12 @@ import dev.tepui.e2e.bench.load.Load;
 import dev.tepui.e2e.bench.load.LoadGenerator;
 import dev.tepui.e2e.bench.load.Orders;
 import dev.tepui.e2e.bench.load.RandomItems;
+import dev.tepui.e2e.bench.load.Workload;
 import dev.tepui.e2e.bench.report.MarkdownTable;
 import dev.tepui.e2e.bench.run.Size;
 import dev.tepui.e2e.bench.system.DatasetLoader;
 import dev.tepui.e2e.bench.system.ManagedPool;
 import dev.tepui.e2e.bench.system.PostgresCluster;
-import dev.tepui.e2e.bench.system.Target;
 import dev.tepui.e2e.bench.system.Targets;
 import dev.tepui.e2e.bench.system.VolumePool;
 import dev.tepui.e2e.pool.StandalonePool;
@@ -29,8 +29,6 @@ public final class JobComparison {
     private static final String BUCKET = "jobs";
     private static final String SERIAL = "SET max_parallel_workers_per_gather = 0; ";
     private static final int EXPIRING_MAX = 100_000;
-
-    private static final int WRITING_CONNECTIONS = 16;
 
     private final Orders orders;
     private final Orders expiring;
@@ -165,23 +163,20 @@ public final class JobComparison {
                         "DELETE FROM expiring WHERE (item->>'expires')::bigint < extract(epoch FROM now())::bigint"));
     }
 
-    /** Clients write expired items as fast as they can. */
+    /** Clients write items as fast as they can, and each expires in the second of its write. */
     private String readings() throws IOException {
-        RandomItems readings =
-                new RandomItems(Dataset.customers(10 * expiring.items()).named("readings"), Instant.now());
-        Target pool = timer.pool();
-        new DatasetLoader(pool).create(readings.keys());
-        jobs.enableTimeToLive(readings.keys().table());
-        MarkdownTable backlog = new MarkdownTable("Expired items written", "Items/s", "Items left");
-        LoadGenerator generator = new LoadGenerator(pool::addresses, readings.load(), 0).retryingThrottled();
-        for (int tenths = 1; tenths <= 5; tenths++) {
-            LoadGenerator.Result written =
-                    generator.run(Load.of(readings.batches() / 10, WRITING_CONNECTIONS, TableJobs.PATIENCE));
-            backlog.add(
-                    "%,d | %,.0f | %,d",
-                    tenths * expiring.items(),
-                    Dataset.BATCH * written.perSecond(),
-                    jobs.itemCount(readings.keys().table()));
+        Dataset keys = Dataset.customers(10 * expiring.items()).named("readings");
+        new DatasetLoader(timer.pool()).create(keys);
+        jobs.enableTimeToLive(keys.table());
+        Workload writes = Workload.forOperation(
+                "BatchWriteItem",
+                n -> new RandomItems(keys, Instant.now()).load().body().apply(n));
+        LoadGenerator generator = new LoadGenerator(timer.pool()::addresses, writes, 0).retryingThrottled();
+        Load step = Load.of(expiring.items() / Dataset.BATCH, Size.MOST_CONNECTIONS, TableJobs.PATIENCE);
+        MarkdownTable backlog = new MarkdownTable("Expiring items written", "Items/s", "Items left");
+        for (int steps = 1; steps <= 5; steps++) {
+            double rate = Dataset.BATCH * generator.run(step).perSecond();
+            backlog.add("%,d | %,.0f | %,d", steps * expiring.items(), rate, jobs.itemCount(keys.table()));
         }
         return backlog.toString();
     }
