@@ -136,8 +136,8 @@ public interface Store extends ReadView, AutoCloseable {
     long approximateBytes(Range range);
 
     /**
-     * Performs one step of returning the disk space of deleted entries. Blocks, usually for seconds. One thread at a
-     * time.
+     * Performs one step of returning the disk space of deleted entries, or else of merging small files. Blocks, usually
+     * for seconds. One thread at a time.
      *
      * @param urgent whether the disk is almost full, so that even a small gain is worth a large compaction
      * @param freeBytes the free space on the disk; no step begins that needs more

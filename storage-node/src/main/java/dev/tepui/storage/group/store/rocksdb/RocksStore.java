@@ -64,6 +64,7 @@ public final class RocksStore implements Store {
     private final StatisticsCache statistics = new StatisticsCache();
     private final EmptyRanges emptyRanges = new EmptyRanges();
     private final SpaceReclaimer reclaimer;
+    private final SmallFileMerger merger;
     private final Cache cache;
     private final RateLimiter limiter = RocksTuning.limiter(handles);
     private final Compactions compactions;
@@ -126,6 +127,7 @@ public final class RocksStore implements Store {
         this.compactions = new RocksCompactions(database, families.values(), limiter, gate, limits);
         this.imports = new FileImports(source, directory, reports, compactions, limits.reserveBytes());
         this.reclaimer = new SpaceReclaimer(this, garbage, limits.fileBytes());
+        this.merger = new SmallFileMerger(this, limits.fileBytes());
     }
 
     /** Opens or creates an unencrypted store, see {@link #open(Path, StoreLimits, KeyRing)}. */
@@ -330,6 +332,7 @@ public final class RocksStore implements Store {
     private void ingestNow(WriteBatch items) {
         try {
             imports.ingestItems(items);
+            merger.recordIngestion();
         } catch (RocksDBException e) {
             throw integrity.ofWrite("adding a file to", e);
         }
@@ -413,7 +416,9 @@ public final class RocksStore implements Store {
 
     @Override
     public boolean reclaimSpace(boolean urgent, long freeBytes) {
-        return !integrity.hasDamagedFiles() && reclaimer.step(urgent, freeBytes);
+        return !integrity.hasDamagedFiles()
+                && (reclaimer.step(urgent, freeBytes)
+                        || !urgent && merger.step((long) (SpaceReclaimer.USABLE_FREE_SHARE * freeBytes)));
     }
 
     @Override

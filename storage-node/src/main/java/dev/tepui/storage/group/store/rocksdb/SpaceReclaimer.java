@@ -31,7 +31,7 @@ final class SpaceReclaimer {
     private static final int FILES_PER_SLICE = 4;
 
     /** The rest of the free space is for the Raft log and for flushes. */
-    private static final double USABLE_FREE_SHARE = 0.75;
+    static final double USABLE_FREE_SHARE = 0.75;
 
     /**
      * A part of {@code garbage} that waits for its compaction.

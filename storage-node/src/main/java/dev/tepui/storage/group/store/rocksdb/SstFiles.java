@@ -113,6 +113,10 @@ record SstFiles(Family family, List<SstFile> all) {
         return Math.max(firstStep, bytes(isDead.negate().and(file -> file.level() > 0 && file.overlaps(slice))));
     }
 
+    long countWithin(Store.Range range) {
+        return all.stream().filter(file -> file.isWithin(range)).count();
+    }
+
     long bytes(Predicate<SstFile> filter) {
         return all.stream().filter(filter).mapToLong(SstFile::bytes).sum();
     }

@@ -130,6 +130,30 @@ class SpaceReclaimerTest {
     }
 
     @Test
+    void shouldMergeIngestedFilesOnlyWhenTheyAreManyAndTheDiskHasRoom() {
+        int loaded = KEPT + 1;
+        int few = SmallFileMerger.SURPLUS_FILES_MAX - 20;
+        IntStream.range(0, few).forEach(number -> ingest(key(loaded, number)));
+        assertThat(store.reclaimSpace(false, RESERVE)).isFalse();
+
+        IntStream.range(few, few + 40).forEach(number -> ingest(key(loaded, number)));
+        assertThat(store.reclaimSpace(true, RESERVE)).isFalse();
+        assertThat(store.reclaimSpace(false, 1_000)).isFalse();
+        ingest(key(loaded, few + 40));
+        assertThat(store.reclaimSpace(false, RESERVE)).isTrue();
+
+        assertThat(store.reclaimSpace(false, RESERVE)).isFalse();
+        assertThat(store.files(Family.ITEMS).all()).hasSizeLessThan(few / 2);
+        assertThat(count(store, loaded)).isEqualTo(few + 41);
+    }
+
+    private void ingest(byte[] key) {
+        WriteBatch items = new WriteBatch();
+        items.put(Family.ITEMS, key, key);
+        store.ingest(items);
+    }
+
+    @Test
     void shouldRewriteATableForASmallGainOnlyWhenTheDiskIsAlmostFull() {
         deleteKeys(i -> i % 8 == 0);
 
