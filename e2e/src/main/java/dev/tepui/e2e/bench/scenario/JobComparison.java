@@ -166,7 +166,8 @@ public final class JobComparison {
     /** Clients write items as fast as they can, and each expires in the second of its write. */
     private String readings() throws IOException {
         Dataset keys = Dataset.customers(10 * expiring.items()).named("readings");
-        new DatasetLoader(timer.pool()).create(keys);
+        DatasetLoader loader = new DatasetLoader(timer.pool());
+        loader.create(keys);
         jobs.enableTimeToLive(keys.table());
         Workload writes = Workload.forOperation(
                 "BatchWriteItem",
@@ -176,7 +177,7 @@ public final class JobComparison {
         MarkdownTable backlog = new MarkdownTable("Expiring items written", "Items/s", "Items left");
         for (int steps = 1; steps <= 5; steps++) {
             double rate = Dataset.BATCH * generator.run(step).perSecond();
-            backlog.add("%,d | %,.0f | %,d", steps * expiring.items(), rate, jobs.itemCount(keys.table()));
+            backlog.add("%,d | %,.0f | %,d", steps * expiring.items(), rate, loader.countItems(keys));
         }
         return backlog.toString();
     }

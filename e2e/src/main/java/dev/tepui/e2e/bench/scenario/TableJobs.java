@@ -22,7 +22,6 @@ record TableJobs(Target pool) {
               {"AttributeName": "sk", "AttributeType": "S"}], "BillingMode": "PAY_PER_REQUEST",
             "KeySchema": [{"AttributeName": "pk", "KeyType": "HASH"}, {"AttributeName": "sk", "KeyType": "RANGE"}]""";
     private static final Pattern COUNT = Pattern.compile("\"Count\":(\\d+)");
-    private static final Pattern ITEM_COUNT = Pattern.compile("\"ItemCount\":(\\d+)");
     private static final Pattern LAST_KEY = Pattern.compile("\"LastEvaluatedKey\":(\\{.*?}})");
 
     /** Imports the folder that has the table's name. */
@@ -108,15 +107,6 @@ record TableJobs(Target pool) {
                 response -> !response.contains("ING\"")
                         && count.matcher(response).results().count() == 1 + indexes,
                 PATIENCE);
-    }
-
-    long itemCount(String table) throws IOException {
-        Matcher count = ITEM_COUNT.matcher(
-                SingleRequest.send(pool.address(), describe(table).request(0)));
-        if (!count.find()) {
-            throw new IOException("the description of " + table + " has no item count");
-        }
-        return Long.parseLong(count.group(1));
     }
 
     void create(String table) throws IOException {

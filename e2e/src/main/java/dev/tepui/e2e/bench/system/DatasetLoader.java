@@ -64,6 +64,16 @@ public final class DatasetLoader {
                 target.address(), client.apply(data.describeTable()), response -> itemCount(response) == data.items());
     }
 
+    /** Returns the item count that the table reports now. */
+    public long countItems(Dataset data) throws IOException {
+        byte[] describe = client.apply(data.describeTable()).request(0);
+        long count = itemCount(SingleRequest.send(target.address(), describe));
+        if (count < 0) {
+            throw new IOException("the description of " + data.table() + " has no item count");
+        }
+        return count;
+    }
+
     private static long itemCount(String description) {
         Matcher count = ITEM_COUNT.matcher(description);
         return count.find() ? Long.parseLong(count.group(1)) : -1;
